@@ -4,7 +4,7 @@
 
     <groupId>dev.paysaga</groupId>
     <artifactId>paysaga</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <name>Paysaga</name>
     <description>A choreographed payment saga: outbox, relay, idempotent reactions, an exact ledger, and proof.</description>
@@ -36,6 +36,8 @@
 
     <!-- The only place with version numbers. -->
     <properties>
+        <!-- The version of Paysaga. -->
+        <revision>0.3.0</revision>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>21</maven.compiler.release>

@@ -4,7 +4,7 @@
     <parent>
         <groupId>dev.paysaga</groupId>
         <artifactId>paysaga</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>saga-service-archetype</artifactId>
