@@ -4,8 +4,12 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +57,23 @@ final class PublishedSchemasTest {
     @Test
     void published_schemas_are_never_deleted() {
         assertThat(current.keySet()).containsAll(versions.keySet());
+    }
+
+    @Test
+    void released_schema_versions_are_never_edited() throws Exception {
+        var checksums = new TreeSet<String>();
+        try (Stream<Path> releases = Files.list(Path.of("src/baseline/releases"))) {
+            for (Path release : releases.toList()) {
+                checksums.addAll(Files.readAllLines(release));
+            }
+        }
+
+        assertThat(checksums).isNotEmpty().allSatisfy(line -> {
+            String file = line.substring(line.lastIndexOf(' ') + 1);
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(Path.of("src/baseline/avro", file)));
+            assertThat(HexFormat.of().formatHex(digest) + "  " + file).isEqualTo(line);
+        });
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.mock.web.MockServletContext;
@@ -17,10 +18,10 @@ import org.springframework.web.context.support.GenericWebApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Compares a service's OpenAPI document with the two that are committed: {@code docs/openapi/<service>.json}, which must be
- * the one it serves, and {@code docs/openapi/baseline/<service>.json}, which clients rely on.
+ * Compares a service's OpenAPI document with the committed ones. {@code docs/openapi/<service>.json} is a {@link GeneratedDocument}
+ * and must be current. Each {@code <service>.json} in or below {@code docs/openapi/baseline} is a released document that clients rely on.
  *
- * <p>The first is a {@link GeneratedDocument}. At a release the second is replaced by the first, by hand.
+ * <p>At a release, copy the current documents to {@code docs/openapi/baseline/<version>}.
  */
 public final class ApiContract {
 
@@ -29,7 +30,7 @@ public final class ApiContract {
     private ApiContract() {}
 
     /**
-     * Checks both. With {@code -Dpaysaga.documents=write} it writes the first before, and the second if there is none.
+     * Checks the document. With {@code -Dpaysaga.documents=write} it first writes the current one, and a baseline if there is none.
      *
      * @param service name of the service, such as {@code order}
      * @param served the document at {@code /v3/api-docs}
@@ -41,16 +42,33 @@ public final class ApiContract {
         GeneratedDocument.verify(path, text);
         Path baseline = GeneratedDocument.locate("docs/openapi/baseline/" + service + ".json");
         try {
-            if (GeneratedDocument.isWriting() && !Files.exists(baseline)) {
+            List<Path> releases = releases(baseline);
+            if (releases.isEmpty()) {
+                if (!GeneratedDocument.isWriting()) {
+                    throw new AssertionError(baseline + " is missing. Run this test with -Dpaysaga.documents=write.");
+                }
                 Files.writeString(baseline, text);
             }
-            List<String> breaches = BreakingChanges.between(JSON.readTree(baseline.toFile()), JSON.readTree(served));
-            if (!breaches.isEmpty()) {
-                throw new AssertionError("Clients of " + service + " would break:\n  " + String.join("\n  ", breaches)
-                        + "\nAdd a new field or call and keep the old one, or add a new version of the API.");
+            for (Path release : releases) {
+                List<String> breaches = BreakingChanges.between(JSON.readTree(release.toFile()), JSON.readTree(served));
+                if (!breaches.isEmpty()) {
+                    throw new AssertionError(
+                            "Clients of " + service + " would break:\n  " + String.join("\n  ", breaches)
+                                    + "\nThey rely on " + release
+                                    + ". Add a new field or call and keep the old one, or add a new version of the API.");
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Path> releases(Path baseline) throws IOException {
+        try (Stream<Path> files = Files.walk(baseline.resolveSibling("."))) {
+            return files.filter(file -> file.endsWith(baseline.getFileName()))
+                    .map(Path::normalize)
+                    .sorted()
+                    .toList();
         }
     }
 
