@@ -22,6 +22,8 @@ import picocli.CommandLine.Command;
             KillCommand.class,
             StartCommand.class,
             RestartCommand.class,
+            FailoverCommand.class,
+            LagCommand.class,
             LogsCommand.class,
             PublishCommand.class,
             TailCommand.class,
@@ -56,7 +58,9 @@ public final class Main {
     }
 
     private static String ports() {
-        var text = new StringBuilder("%nPorts, each changed by its environment variable:%n".formatted());
+        var text = new StringBuilder(
+                "%nPorts, each changed by its environment variable (PAYSAGA_PORT_OFFSET shifts all defaults):%n"
+                        .formatted());
         try {
             for (Ports.Port port : Ports.from(System.getenv()).all()) {
                 text.append("  %-38s %d%n".formatted(port.variable(), port.number()));

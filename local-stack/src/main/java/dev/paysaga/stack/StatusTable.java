@@ -12,10 +12,10 @@ final class StatusTable {
     private StatusTable() {}
 
     static void print(List<PaymentSystem.State> states, PrintStream out) {
-        out.printf("  %-16s %-9s %6s %8s %9s%n", "process", "state", "port", "pid", "RSS");
+        out.printf("  %-23s %-9s %6s %8s %9s%n", "process", "state", "port", "pid", "RSS");
         for (PaymentSystem.State state : states) {
             out.printf(
-                    "  %-16s %-9s %6d %8s %6d MB%n",
+                    "  %-23s %-9s %6d %8s %6d MB%n",
                     state.name(),
                     state.state(),
                     state.port(),
@@ -23,6 +23,6 @@ final class StatusTable {
                     state.rssBytes() / MEGABYTE);
         }
         long total = states.stream().mapToLong(PaymentSystem.State::rssBytes).sum();
-        out.printf("  %-16s %-9s %6s %8s %6d MB%n", "total", "", "", "", total / MEGABYTE);
+        out.printf("  %-23s %-9s %6s %8s %6d MB%n", "total", "", "", "", total / MEGABYTE);
     }
 }

@@ -1,9 +1,11 @@
 package dev.paysaga.stack;
 
 import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.StandbyMode;
 import dev.paysaga.stack.processes.embedded.Stack;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,6 +25,13 @@ final class UpCommand extends PaysagaCommand {
     @Option(names = "--servers-only", description = "Start only databases, broker and registry.")
     private boolean serversOnly;
 
+    @Option(
+            names = "--standbys",
+            paramLabel = "sync|async|none",
+            description =
+                    "Give each database a standby. The choice is kept with the data; changing it restarts the stack.")
+    private @Nullable StandbyMode standbys;
+
     @Override
     public Integer call() {
         replicas.forEach((service, count) -> {
@@ -39,6 +48,9 @@ final class UpCommand extends PaysagaCommand {
         Stack stack = stack();
         if (fresh) {
             stack.clear();
+        }
+        if (standbys != null) {
+            stack.useStandbys(standbys);
         }
         stack.archivingClasses().up(replicas);
         Terminal.OUT.printf("The stack is up after %.1f s.%n%n", (System.nanoTime() - begin) / 1e9);

@@ -52,11 +52,11 @@ final class PausedStack {
     }
 
     private static boolean isDatabaseOfService(String name) {
-        return Databases.SERVICES.stream().anyMatch(service -> name.equals(service + "-db"));
+        return Databases.SERVICES.stream().anyMatch(service -> name.startsWith(service + "-db"));
     }
 
     private static boolean isServer(String name) {
-        return name.endsWith("-db") || name.equals("kafka") || name.equals("registry");
+        return name.contains("-db") || name.equals("kafka") || name.equals("registry");
     }
 
     private void resume() {

@@ -7,6 +7,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Connections to the databases of the services. */
 public final class Databases {
@@ -17,13 +20,25 @@ public final class Databases {
     /** The operations console. It has a database, but takes no part in a saga. */
     public static final String CONSOLE = "console";
 
+    /** The services and the console. */
+    public static final List<String> ALL =
+            Stream.concat(SERVICES.stream(), Stream.of(CONSOLE)).toList();
+
+    /** What a standby's process name adds to that of its primary. */
+    public static final String STANDBY = "-standby";
+
     /** The superuser of PostgreSQL. The services never use it. */
     public static final String ADMINISTRATOR = "postgres";
 
-    private final Ports ports;
+    private final Function<String, Ports.Port> ports;
     private final Secrets secrets;
 
     public Databases(Ports ports, Secrets secrets) {
+        this(service -> ports.of(primary(service)), secrets);
+    }
+
+    /** @param ports the current port of a service's database server; called for each connection */
+    public Databases(Function<String, Ports.Port> ports, Secrets secrets) {
         this.ports = ports;
         this.secrets = secrets;
     }
@@ -60,6 +75,8 @@ public final class Databases {
         String relay = relay(name);
         try (Connection connection = connect(server, "postgres", ADMINISTRATOR);
                 Statement sql = connection.createStatement()) {
+            // A synchronous standby starts only after this.
+            sql.execute("set synchronous_commit = local");
             if (!exists(sql, "select 1 from pg_roles where rolname = '" + owner + "'")) {
                 sql.execute("create role " + owner + " login password '" + secrets.password(owner) + "'");
             }
@@ -89,11 +106,27 @@ public final class Databases {
         properties.setProperty("ApplicationName", "paysaga");
         properties.setProperty("sslmode", "disable");
         properties.setProperty("gssEncMode", "disable");
-        return DriverManager.getConnection(url(ports.of(service + "-db").number(), database), properties);
+        return DriverManager.getConnection(url(ports.apply(service).number(), database), properties);
     }
 
     public static String url(int port, String database) {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
+        return url(List.of(port), database);
+    }
+
+    /** A URL that connects to whichever of these servers is the primary. */
+    public static String url(List<Integer> ports, String database) {
+        String hosts = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        return "jdbc:postgresql://" + hosts + "/" + database + (ports.size() > 1 ? "?targetServerType=primary" : "");
+    }
+
+    /** The process name of a service's primary database server. */
+    public static String primary(String service) {
+        return service + "-db";
+    }
+
+    /** The process name of a service's standby database server. */
+    public static String standby(String service) {
+        return primary(service) + STANDBY;
     }
 
     public static String database(String service) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,26 @@ public record Layout(Path home, Path state) {
         }
     }
 
-    /** Deletes a folder with its content, if it exists. */
+    /** Creates or replaces a text file, and creates its folder if necessary. */
+    public static void write(Path file, String text) {
+        createParentOf(file);
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw new StackFailure("Cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Renames a file or folder atomically. */
+    public static void move(Path from, Path to) {
+        try {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new StackFailure("Cannot move " + from + " to " + to + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Deletes a file, or a folder with its content, if it exists. */
     public static void delete(Path directory) {
         if (!Files.exists(directory)) {
             return;
@@ -156,13 +176,13 @@ public record Layout(Path home, Path state) {
                 @Override
                 public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
                         throws IOException {
-                    Files.copy(folder, target(folder), java.nio.file.StandardCopyOption.COPY_ATTRIBUTES);
+                    Files.copy(folder, target(folder), StandardCopyOption.COPY_ATTRIBUTES);
                     return FileVisitResult.CONTINUE;
                 }
 
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                    Files.copy(file, target(file), java.nio.file.StandardCopyOption.COPY_ATTRIBUTES);
+                    Files.copy(file, target(file), StandardCopyOption.COPY_ATTRIBUTES);
                     return FileVisitResult.CONTINUE;
                 }
 

@@ -14,6 +14,10 @@ public final class Ports {
     /** The distance between the ports of two replicas. */
     private static final int REPLICA = 100;
 
+    private static final String OFFSET = "PAYSAGA_PORT_OFFSET";
+
+    private static final int LARGEST_OFFSET = 50_000;
+
     private static final Map<String, Integer> DEFAULTS = Map.ofEntries(
             Map.entry("order", 8081),
             Map.entry("inventory", 8082),
@@ -52,6 +56,10 @@ public final class Ports {
      * @param process such as {@code order}, {@code order#2} or {@code order-db}
      */
     public Port of(String process) {
+        if (process.endsWith(Databases.STANDBY)) {
+            String primary = process.substring(0, process.length() - Databases.STANDBY.length());
+            return read(variable(process, "PORT"), of(primary).number() + REPLICA);
+        }
         int hash = process.indexOf('#');
         String name = hash < 0 ? process : process.substring(0, hash);
         Integer base = DEFAULTS.get(name);
@@ -59,7 +67,22 @@ public final class Ports {
             throw new StackFailure("There is no process called " + process + ".");
         }
         int replica = hash < 0 ? 1 : Integer.parseInt(process.substring(hash + 1));
-        return read(variable(process, "PORT"), replica == 1 ? base : of(name).number() + (replica - 1) * REPLICA);
+        return read(
+                variable(process, "PORT"),
+                replica == 1 ? base + offset() : of(name).number() + (replica - 1) * REPLICA);
+    }
+
+    /** Shifts all defaults, so that several stacks can run side by side. */
+    private int offset() {
+        String text = environment.getOrDefault(OFFSET, "").strip();
+        if (text.isEmpty()) {
+            return 0;
+        }
+        if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > LARGEST_OFFSET) {
+            throw new StackFailure(
+                    OFFSET + "=" + text + " is not an offset: give a number from 0 to " + LARGEST_OFFSET + ".");
+        }
+        return Integer.parseInt(text);
     }
 
     /** The management port of a service or the registry. */
@@ -89,6 +112,7 @@ public final class Ports {
             ports.add(of(service));
             ports.add(management(service));
             ports.add(of(service + "-db"));
+            ports.add(of(Databases.standby(service)));
         }
         ports.add(of("registry"));
         ports.add(management("registry"));

@@ -22,10 +22,29 @@ class PortsTest {
         "kafka,           9092, PAYSAGA_KAFKA_PORT",
         "order-db,        5433, PAYSAGA_ORDER_DB_PORT",
         "notification-db, 5436, PAYSAGA_NOTIFICATION_DB_PORT",
+        "order-db-standby, 5533, PAYSAGA_ORDER_DB_STANDBY_PORT",
     })
     void each_process_has_a_port_and_a_variable_for_it(String process, int number, String variable) {
         assertThat(Ports.from(Map.of()).of(process)).isEqualTo(new Ports.Port(variable, number));
         assertThat(Ports.from(Map.of(variable, "7001")).of(process).number()).isEqualTo(7001);
+    }
+
+    @Test
+    void an_offset_shifts_every_default_but_no_chosen_port() {
+        assertThat(Ports.from(Map.of("PAYSAGA_PORT_OFFSET", "20")).all())
+                .extracting(port -> new Ports.Port(port.variable(), port.number() - 20))
+                .isEqualTo(Ports.from(Map.of()).all());
+        assertThat(Ports.from(Map.of("PAYSAGA_PORT_OFFSET", "20", "PAYSAGA_ORDER_PORT", "7001"))
+                        .of("order")
+                        .number())
+                .isEqualTo(7001);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "-1", "50001", "99999999999"})
+    void an_invalid_offset_is_refused_by_name(String text) {
+        assertThatThrownBy(() -> Ports.from(Map.of("PAYSAGA_PORT_OFFSET", text)).of("kafka"))
+                .hasMessageStartingWith("PAYSAGA_PORT_OFFSET=" + text + " is not an offset");
     }
 
     @Test

@@ -14,9 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Faults of the embedded stack: a {@link TcpProxy} between each service and its database and broker, and changed clocks. */
 public final class Proxies implements NetworkFaults, Wiring {
@@ -33,7 +35,10 @@ public final class Proxies implements NetworkFaults, Wiring {
             "/usr/lib64/faketime/libfaketimeMT.so.1",
             "/usr/lib/faketime/libfaketimeMT.so.1");
 
-    private final Map<String, TcpProxy> proxies = new LinkedHashMap<>();
+    /** By link. The link to a database covers its primary and its standby. */
+    private final Map<String, List<TcpProxy>> proxies = new LinkedHashMap<>();
+
+    private final Map<String, TcpProxy> databases = new LinkedHashMap<>();
     private final List<Listener> listeners = new ArrayList<>();
     private final Map<String, Duration> clocks = new ConcurrentHashMap<>();
     private final Optional<String> faketime =
@@ -45,10 +50,13 @@ public final class Proxies implements NetworkFaults, Wiring {
         for (String service : Databases.SERVICES) {
             proxies.put(
                     service + "→" + service + "-db",
-                    new TcpProxy(ports.of(service + "-db").number()));
+                    Stream.of(Databases.primary(service), Databases.standby(service))
+                            .map(server -> databases.computeIfAbsent(
+                                    server, name -> new TcpProxy(ports.of(name).number())))
+                            .toList());
             int port = freePort(random);
             var proxy = new TcpProxy(port);
-            proxies.put(service + "→kafka", proxy);
+            proxies.put(service + "→kafka", List.of(proxy));
             listeners.add(new Listener("FOR" + service.toUpperCase(Locale.ROOT), port, proxy.port()));
         }
     }
@@ -71,12 +79,12 @@ public final class Proxies implements NetworkFaults, Wiring {
 
     @Override
     public void cut(String link) {
-        proxy(link).cut();
+        proxies(link).forEach(TcpProxy::cut);
     }
 
     @Override
     public void mend(String link) {
-        proxy(link).mend();
+        proxies(link).forEach(TcpProxy::mend);
     }
 
     @Override
@@ -86,25 +94,25 @@ public final class Proxies implements NetworkFaults, Wiring {
 
     @Override
     public void slow(String link, Duration by) {
-        proxy(link).slow(by);
+        proxies(link).forEach(proxy -> proxy.slow(by));
     }
 
-    private TcpProxy proxy(String name) {
-        TcpProxy proxy = proxies.get(name);
-        if (proxy == null) {
+    private List<TcpProxy> proxies(String name) {
+        List<TcpProxy> found = proxies.get(name);
+        if (found == null) {
             throw new IllegalArgumentException("unknown connection: " + name);
         }
-        return proxy;
+        return found;
     }
 
     @Override
-    public int database(String service) {
-        return proxy(service + "→" + service + "-db").port();
+    public int database(String server) {
+        return Objects.requireNonNull(databases.get(server), server).port();
     }
 
     @Override
     public int kafka(String service) {
-        return proxy(service + "→kafka").port();
+        return proxies(service + "→kafka").getFirst().port();
     }
 
     @Override
@@ -161,6 +169,6 @@ public final class Proxies implements NetworkFaults, Wiring {
 
     @Override
     public void close() {
-        proxies.values().forEach(TcpProxy::close);
+        proxies.values().forEach(link -> link.forEach(TcpProxy::close));
     }
 }

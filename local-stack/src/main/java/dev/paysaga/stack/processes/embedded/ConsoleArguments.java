@@ -48,7 +48,8 @@ final class ConsoleArguments {
         }
         for (String service : Databases.SERVICES) {
             String database = service + "-db";
-            arguments.add(port(database, ports.of(database).number()));
+            arguments.add(port(
+                    database, new Topology(layout, ports).primaryPort(service).number()));
         }
         return arguments;
     }

@@ -25,12 +25,14 @@ final class Guest {
     private static final String NAME = "guest";
 
     private final Databases databases;
+    private final Topology topology;
     private final Ports ports;
     private final Secrets secrets;
 
-    Guest(Ports ports, Secrets secrets) {
-        this.databases = new Databases(ports, secrets);
-        this.ports = ports;
+    Guest(Topology topology, Secrets secrets) {
+        this.databases = new Databases(topology::primaryPort, secrets);
+        this.topology = topology;
+        this.ports = topology.ports();
         this.secrets = secrets;
     }
 
@@ -71,7 +73,7 @@ final class Guest {
         var settings = new LinkedHashMap<String, String>();
         settings.put(
                 "spring.datasource.url",
-                Databases.url(ports.of(Databases.CONSOLE + "-db").number(), Databases.database(NAME)));
+                topology.url(Databases.CONSOLE, Databases.database(NAME), Wiring.direct(ports)));
         settings.put("spring.datasource.username", Databases.owner(NAME));
         settings.put("spring.datasource.password", secrets.password(Databases.owner(NAME)));
         settings.put("saga.relay.username", Databases.relay(NAME));

@@ -8,6 +8,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -61,16 +62,16 @@ final class PostgresBinaries {
     }
 
     /** Creates a data folder unless it exists, and writes the current settings into it. */
-    void initialise(Path data) {
+    void initialise(Path data, String moreSettings) {
         if (!Files.exists(data.resolve("PG_VERSION"))) {
             Path template = template();
             Path draft = data.resolveSibling(data.getFileName() + ".new");
             Layout.delete(draft);
             Layout.createParentOf(data);
             Layout.copy(template, draft);
-            move(draft, data);
+            Layout.move(draft, data);
         }
-        configure(data.resolve(SETTINGS));
+        configure(data, moreSettings);
         unprivileged().giveOwnership(data);
     }
 
@@ -104,7 +105,7 @@ final class PostgresBinaries {
                         "--no-sync")));
         Layout.delete(password);
         include(draft.resolve("postgresql.conf"));
-        move(draft, template);
+        Layout.move(draft, template);
         return template;
     }
 
@@ -116,12 +117,18 @@ final class PostgresBinaries {
         }
     }
 
-    private static void configure(Path file) {
+    /** Writes the stack's settings into a data folder, followed by lines that override them. */
+    void configure(Path data, String moreSettings) {
+        Path file = data.resolve(SETTINGS);
         try (InputStream settings = PostgresBinaries.class.getResourceAsStream("postgresql.conf")) {
             if (settings == null) {
                 throw new IllegalStateException("postgresql.conf is not among the resources");
             }
-            Files.write(file, settings.readAllBytes());
+            // A running server can reload the file at any moment.
+            Path draft = data.resolve(SETTINGS + ".new");
+            Files.writeString(draft, new String(settings.readAllBytes(), StandardCharsets.UTF_8) + moreSettings);
+            unprivileged().giveOwnership(draft);
+            Layout.move(draft, file);
         } catch (IOException e) {
             throw new StackFailure("Cannot write " + file + ": " + e.getMessage(), e);
         }
@@ -142,7 +149,7 @@ final class PostgresBinaries {
         } catch (IOException e) {
             throw new StackFailure("Cannot unpack PostgreSQL from " + archive + ": " + e.getMessage(), e);
         }
-        move(draft, target);
+        Layout.move(draft, target);
         return target;
     }
 
@@ -207,14 +214,6 @@ final class PostgresBinaries {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StackFailure("Interrupted.", e);
-        }
-    }
-
-    private static void move(Path from, Path to) {
-        try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new StackFailure("Cannot move " + from + " to " + to + ": " + e.getMessage(), e);
         }
     }
 

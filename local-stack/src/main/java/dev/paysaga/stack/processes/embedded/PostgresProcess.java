@@ -11,20 +11,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 
-/** The PostgreSQL instance of a service, with its database and two roles: the owner, and the relay of the outbox. */
+/** The primary PostgreSQL instance of a service, with its database and two roles: the owner, and the relay of the outbox. */
 final class PostgresProcess implements StackProcess {
 
     private final Layout layout;
-    private final Ports ports;
+    private final Topology topology;
     private final Secrets secrets;
     private final PostgresBinaries binaries;
     private final String service;
 
-    PostgresProcess(Layout layout, Ports ports, Secrets secrets, PostgresBinaries binaries, String service) {
-        this.layout = layout;
-        this.ports = ports;
+    PostgresProcess(Topology topology, Secrets secrets, PostgresBinaries binaries, String service) {
+        this.layout = topology.layout();
+        this.topology = topology;
         this.secrets = secrets;
         this.binaries = binaries;
         this.service = service;
@@ -37,7 +38,7 @@ final class PostgresProcess implements StackProcess {
 
     @Override
     public List<Ports.Port> ports() {
-        return List.of(ports.of(name()));
+        return List.of(topology.primaryPort(service));
     }
 
     @Override
@@ -54,9 +55,13 @@ final class PostgresProcess implements StackProcess {
     @Override
     public Command prepare() {
         Path data = layout.data(name());
-        binaries.initialise(data);
+        binaries.initialise(data, ReplicationSettings.primary(topology.mode()));
         clearAfterCrash(data);
-        List<String> command = binaries.server(data, ports.of(name()).number());
+        if (topology.hasStandbys()) {
+            new StandbyProcess(topology, secrets, binaries, service).seed();
+        }
+        List<String> command =
+                binaries.server(data, topology.primaryPort(service).number());
         return new Command(command, PostgresBinaries.environment(), layout.state(), null);
     }
 
@@ -64,7 +69,7 @@ final class PostgresProcess implements StackProcess {
      * Removes what keeps a killed server from starting again: children that still use its shared memory, and a pid file whose number can
      * belong to another process by now. Both are safe to remove, because the server itself has ended.
      */
-    private static void clearAfterCrash(Path data) {
+    static void clearAfterCrash(Path data) {
         List<Long> orphans = OperatingSystem.workingIn(data);
         if (!orphans.isEmpty()) {
             OperatingSystem.signal("KILL", orphans);
@@ -92,16 +97,31 @@ final class PostgresProcess implements StackProcess {
     @Override
     public void complete() {
         try {
-            new Databases(ports, secrets).create(service, service);
+            assumePrimaryRole();
+            new Databases(topology::primaryPort, secrets).create(service, service);
         } catch (SQLException e) {
             throw new StackFailure(
-                    "Cannot create the database of " + service + ": " + e.getMessage() + ". See "
+                    "Cannot prepare the database of " + service + ": " + e.getMessage() + ". See "
                             + Layout.command("logs " + name()),
                     e);
         }
     }
 
+    /** Promotes the server if its files are those of a standby, and creates the slot for its own standby. */
+    private void assumePrimaryRole() throws SQLException {
+        try (Connection connection = connect();
+                Statement sql = connection.createStatement()) {
+            sql.execute("select pg_promote(wait_seconds => 300) where pg_is_in_recovery()");
+            if (topology.hasStandbys()) {
+                sql.execute("""
+                        select pg_create_physical_replication_slot('%1$s', true)
+                         where not exists (select from pg_replication_slots where slot_name = '%1$s')
+                        """.formatted(ReplicationSettings.STANDBY));
+            }
+        }
+    }
+
     private Connection connect() throws SQLException {
-        return new Databases(ports, secrets).connect(service, "postgres", Databases.ADMINISTRATOR);
+        return new Databases(topology::primaryPort, secrets).connect(service, "postgres", Databases.ADMINISTRATOR);
     }
 }

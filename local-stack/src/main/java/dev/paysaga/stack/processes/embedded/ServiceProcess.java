@@ -6,6 +6,7 @@ import dev.paysaga.stack.processes.Ports;
 import dev.paysaga.stack.processes.Probe;
 import dev.paysaga.stack.processes.Secrets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,9 @@ final class ServiceProcess implements StackProcess {
 
     @Override
     public List<String> needs() {
-        return List.of(service + "-db", "kafka", "registry");
+        var servers = new ArrayList<>(new Topology(layout, ports).servers(service));
+        servers.addAll(List.of("kafka", "registry"));
+        return servers;
     }
 
     /** Tells the console of replicas that are started together with it. */
@@ -81,7 +84,8 @@ final class ServiceProcess implements StackProcess {
                 "MANAGEMENT_SERVER_PORT",
                 Integer.toString(ports.management(name).number()));
         environment.put("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
-        environment.put("SPRING_DATASOURCE_URL", Databases.url(wiring.database(service), Databases.database(service)));
+        environment.put(
+                "SPRING_DATASOURCE_URL", new Topology(layout, ports).url(service, Databases.database(service), wiring));
         environment.put("SPRING_DATASOURCE_USERNAME", Databases.owner(service));
         environment.put("SPRING_DATASOURCE_PASSWORD", secrets.password(Databases.owner(service)));
         environment.put("SAGA_RELAY_USERNAME", Databases.relay(service));

@@ -7,6 +7,8 @@ import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.Ports;
 import dev.paysaga.stack.processes.Secrets;
 import dev.paysaga.stack.processes.StackFailure;
+import dev.paysaga.stack.processes.StandbyMode;
+import dev.paysaga.stack.processes.Standbys;
 import dev.paysaga.stack.processes.StopResult;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,10 +36,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The embedded stack: databases, a broker, a schema registry, four services and the console as separate processes. */
-public final class Stack implements PaymentSystem {
+public final class Stack implements PaymentSystem, Standbys {
 
     private final Layout layout;
     private final Ports ports;
+    private final Topology topology;
     private final Secrets secrets;
     private final PostgresBinaries binaries;
     private final Wiring wiring;
@@ -53,6 +56,7 @@ public final class Stack implements PaymentSystem {
     private Stack(Layout layout, Ports ports, Wiring wiring, PrintStream out, boolean archiving) {
         this.layout = layout;
         this.ports = ports;
+        this.topology = new Topology(layout, ports);
         this.wiring = wiring;
         this.secrets = new Secrets(layout);
         this.binaries = new PostgresBinaries(layout, secrets);
@@ -84,6 +88,60 @@ public final class Stack implements PaymentSystem {
         return ports;
     }
 
+    @Override
+    public Databases databases() {
+        return new Databases(topology::primaryPort, secrets);
+    }
+
+    /** Chooses the standbys for all later starts. A change stops the stack, because standbys are seeded from stopped primaries. */
+    public void useStandbys(StandbyMode mode) {
+        locked(() -> {
+            if (mode != topology.mode()) {
+                stopAll();
+                Databases.ALL.forEach(service -> new StandbyProcess(topology, secrets, binaries, service).remove());
+                topology.reset(mode);
+            }
+        });
+    }
+
+    @Override
+    public void lag(String database) {
+        standbyOf(database).disconnect();
+    }
+
+    @Override
+    public void endLag(String database) {
+        standbyOf(database).connect();
+    }
+
+    @Override
+    public void failOver(String database) {
+        locked(() -> {
+            StandbyProcess standby = standbyOf(database);
+            if (RunningProcess.find(layout, standby.name()) == null) {
+                throw standby.notRunning();
+            }
+            launcher.kill(database);
+            launcher.stop(standby.name(), standby.stopSignal());
+            standby.replacePrimary();
+            launcher.start(process(database));
+            launcher.start(standby);
+        });
+    }
+
+    private StandbyProcess standbyOf(String database) {
+        String service = database.replaceFirst("-db$", "");
+        if (service.equals(database) || !hasDatabase(service)) {
+            throw new StackFailure("There is no database called " + database + ". There are: "
+                    + Databases.ALL.stream().map(Databases::primary).collect(Collectors.joining(", ")) + ".");
+        }
+        if (!topology.hasStandbys()) {
+            throw new StackFailure(
+                    database + " has no standby. Start one with: " + Layout.command("up --standbys sync"));
+        }
+        return new StandbyProcess(topology, secrets, binaries, service);
+    }
+
     /**
      * Starts all processes that do not run, and waits until all are ready.
      *
@@ -103,7 +161,7 @@ public final class Stack implements PaymentSystem {
      * @return the file; empty if there is no folder for it
      */
     public Optional<Path> prepareGuest() {
-        return new Guest(ports, secrets).prepare(System.getenv());
+        return new Guest(topology, secrets).prepare(System.getenv());
     }
 
     /** Archives the classes of services that have no archive, by starting and stopping an additional replica of each. */
@@ -305,7 +363,7 @@ public final class Stack implements PaymentSystem {
         launcher.start(process);
         long now = System.nanoTime();
         out.printf(
-                "  %-16s ready after %4.1f s, started at %4.1f s%n",
+                "  %-23s ready after %4.1f s, started at %4.1f s%n",
                 process.name(), (now - own) / 1e9, (own - begin) / 1e9);
     }
 
@@ -328,7 +386,7 @@ public final class Stack implements PaymentSystem {
     }
 
     private static boolean hasDatabase(String service) {
-        return Databases.SERVICES.contains(service) || service.equals(Databases.CONSOLE);
+        return Databases.ALL.contains(service);
     }
 
     private void stopTogether(List<String> names) {
@@ -342,8 +400,7 @@ public final class Stack implements PaymentSystem {
 
     private List<StackProcess> processes(Map<String, Integer> replicas) {
         var processes = new ArrayList<StackProcess>();
-        Databases.SERVICES.forEach(service -> processes.add(process(service + "-db")));
-        processes.add(process(Databases.CONSOLE + "-db"));
+        Databases.ALL.forEach(service -> topology.servers(service).forEach(server -> processes.add(process(server))));
         processes.add(process("kafka"));
         processes.add(process("registry"));
         for (String service : Databases.SERVICES) {
@@ -369,7 +426,10 @@ public final class Stack implements PaymentSystem {
         }
         if (name.endsWith("-db") && hasDatabase(name.substring(0, name.length() - "-db".length()))) {
             String service = name.substring(0, name.length() - "-db".length());
-            return new PostgresProcess(layout, ports, secrets, binaries, service);
+            return new PostgresProcess(topology, secrets, binaries, service);
+        }
+        if (name.endsWith(Databases.STANDBY)) {
+            return standbyOf(name.substring(0, name.length() - Databases.STANDBY.length()));
         }
         if (name.matches("[a-z]+(#([2-9]|1[0-2]))?") && isService(name)) {
             return new ServiceProcess(layout, ports, secrets, wiring, name, archiving);
@@ -377,7 +437,7 @@ public final class Stack implements PaymentSystem {
         throw new StackFailure(
                 "There is no process called " + name + ". There are: order, inventory, account, notification "
                         + "(and order#2 and so on), console, kafka, registry, order-db, inventory-db, account-db, "
-                        + "notification-db, console-db.");
+                        + "notification-db, console-db (and order-db-standby and so on).");
     }
 
     /** Lets only one command at a time start or stop processes. */

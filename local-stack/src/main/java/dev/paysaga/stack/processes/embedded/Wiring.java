@@ -7,8 +7,8 @@ import java.util.Map;
 /** The addresses under which services reach their servers, and their clocks. Chaos tests put proxies in between. */
 public interface Wiring {
 
-    /** The port of its database for a service. */
-    int database(String service);
+    /** The port through which a service reaches the port configured for {@code order-db}, {@code order-db-standby} and so on. */
+    int database(String server);
 
     /** The port of the broker for a service. */
     int kafka(String service);
@@ -30,8 +30,8 @@ public interface Wiring {
     static Wiring direct(Ports ports) {
         return new Wiring() {
             @Override
-            public int database(String service) {
-                return ports.of(service + "-db").number();
+            public int database(String server) {
+                return ports.of(server).number();
             }
 
             @Override
