@@ -8,6 +8,7 @@ import dev.paysaga.account.domain.Transfer;
 import dev.paysaga.account.store.AccountStore;
 import dev.paysaga.account.store.DepositStore;
 import dev.paysaga.account.store.DepositStore.Deposit;
+import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.web.Problem;
 import java.util.Objects;
 import java.util.UUID;
@@ -90,8 +91,12 @@ public final class AccountService {
                 throw Problem.of(
                                 HttpStatus.CONFLICT,
                                 "deposit-no-conflict",
-                                "Deposit " + storedNo + " was made before, of " + stored.amount() + " to "
-                                        + stored.accountId() + ". Use another depositNo for other money.")
+                                "Deposit " + storedNo + " was made before, of "
+                                        + Amounts.format(
+                                                stored.amount(),
+                                                find(merchantId, stored.accountId())
+                                                        .currency())
+                                        + " to " + stored.accountId() + ". Use another depositNo for other money.")
                         .with("depositNo", storedNo);
             }
             return new PostedDeposit(stored, account.currency(), transfer.id());
@@ -128,7 +133,8 @@ public final class AccountService {
             throw Problem.of(
                     HttpStatus.UNPROCESSABLE_CONTENT,
                     "balance-limit-exceeded",
-                    "The balance of " + account.accountId() + " would exceed " + Long.MAX_VALUE + " minor units.");
+                    "The balance of " + account.accountId() + " would exceed "
+                            + Amounts.format(Long.MAX_VALUE, account.currency()) + ".");
         }
         if (refusal != null) {
             throw notOpen(account, "takes no deposits");
@@ -150,7 +156,7 @@ public final class AccountService {
         return Problem.of(
                         HttpStatus.CONFLICT,
                         "account-has-holds",
-                        "Account " + account.accountId() + " has " + account.held()
+                        "Account " + account.accountId() + " has " + Amounts.format(account.held(), account.currency())
                                 + " held. Close it when its orders are confirmed or canceled.")
                 .with("held", account.held());
     }

@@ -1,5 +1,6 @@
 package dev.paysaga.account.domain;
 
+import dev.paysaga.events.Amounts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +42,12 @@ public record Account(
 
     public Account {
         if (held < 0) {
-            throw new IllegalStateException(
-                    "account " + accountId + " of " + merchantId + " would hold a negative amount: " + held);
+            throw new IllegalStateException("account " + accountId + " of " + merchantId
+                    + " would hold a negative amount: " + Amounts.format(held, currency));
         }
         if (held > posted) {
-            throw new IllegalStateException("account " + accountId + " of " + merchantId + " would hold " + held
-                    + " of a balance of " + posted);
+            throw new IllegalStateException("account " + accountId + " of " + merchantId + " would hold "
+                    + Amounts.format(held, currency) + " of a balance of " + Amounts.format(posted, currency));
         }
     }
 

@@ -8,9 +8,11 @@ import static dev.paysaga.account.domain.ResolutionAction.RETURN;
 import static dev.paysaga.account.domain.ResolutionAction.WRITE_OFF;
 
 import dev.paysaga.account.domain.AccountWorkOrder.Resolution;
+import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -212,7 +214,7 @@ public final class Adjustments {
     private static String describe(PostToSuspense command) {
         String account =
                 command.getAccount() == null ? "the order's " + command.getSide() : "account " + command.getAccount();
-        String amount = String.valueOf(command.getAmount()).replace("-", "") + " " + command.getCurrency();
+        String amount = Amounts.format(BigInteger.valueOf(command.getAmount()).abs(), command.getCurrency());
         return command.getActor() + " decided by work order " + command.getWorkOrderId() + " that " + account
                 + (command.getAmount() < 0 ? " lacks " + amount : " has " + amount + " too much");
     }

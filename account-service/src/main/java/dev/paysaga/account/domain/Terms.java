@@ -1,5 +1,6 @@
 package dev.paysaga.account.domain;
 
+import dev.paysaga.events.Amounts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,8 @@ public record Terms(String payerAccount, @Nullable String merchantAccount, Strin
 
     public Terms {
         if (amount < 0) {
-            throw new IllegalArgumentException("the amount of a payment is negative: " + amount);
+            throw new IllegalArgumentException(
+                    "the amount of a payment is negative: " + Amounts.format(amount, currency));
         }
     }
 

@@ -155,6 +155,17 @@ class AdjustmentsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, has 0.10 EUR too much", "-650, lacks 6.50 EUR", "65000, has 650.00 EUR too much"})
+    void a_work_order_names_the_amount_with_its_decimals(long amount, String text) {
+        AdjustmentDecision decision = Adjustments.on(
+                post(WORK_ORDER, "m/w", "EUR", amount),
+                RelatedWorkOrders.NONE,
+                AdjustableAccount.of(wallet("50/0", "OPEN")));
+
+        assertThat(decision.workOrders().getFirst().detail()).contains(text);
+    }
+
     @Test
     void the_balance_of_a_merchant_may_exceed_a_long() {
         Account merchant = Account.open("m", "t", Kind.MERCHANT, "EUR");

@@ -1,5 +1,6 @@
 package dev.paysaga.stack.demo;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
@@ -84,6 +85,10 @@ public final class Scenarios implements AutoCloseable {
     private static final class Checks {
         private final List<String> wrong = new ArrayList<>();
 
+        void equalAmount(String what, long expected, long found) {
+            equal(what, Amounts.format(expected, CURRENCY), Amounts.format(found, CURRENCY));
+        }
+
         void equal(String what, @Nullable Object expected, @Nullable Object found) {
             if (!Objects.equals(expected, found)) {
                 wrong.add(what + ": expected " + expected + ", found " + found);
@@ -161,7 +166,7 @@ public final class Scenarios implements AutoCloseable {
             Answer refund = merchant.refund(orderId, "R-1", PRICE, Map.of(SKU, 1L));
             checks.equal("status of the refund's answer", 202, refund.status());
             Answer order = settled(merchant, orderId, "PARTIALLY_REFUNDED", "", UNDISTURBED, checks);
-            checks.equal("refundedAmount", PRICE, order.number("refundedAmount"));
+            checks.equalAmount("refundedAmount", PRICE, order.number("refundedAmount"));
             timeline.awaitEvent(orderId, "StockRestocked", UNDISTURBED);
             balances(merchant, MONEY - PRICE, UNITS - 1, checks);
         });
@@ -317,8 +322,8 @@ public final class Scenarios implements AutoCloseable {
     /** Checks the wallet and the shelf, and that nothing is held or reserved. */
     private static void balances(Merchant merchant, long money, long units, Checks checks) {
         Answer wallet = merchant.account(WALLET);
-        checks.equal("money in the wallet", money, wallet.number("posted"));
-        checks.equal("money held", 0L, wallet.number("held"));
+        checks.equalAmount("money in the wallet", money, wallet.number("posted"));
+        checks.equalAmount("money held", 0L, wallet.number("held"));
         Answer stock = merchant.stock(SKU);
         checks.equal("units on hand", units, stock.number("onHand"));
         checks.equal("units reserved", 0L, stock.number("reserved"));

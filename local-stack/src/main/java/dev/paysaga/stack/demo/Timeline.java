@@ -2,6 +2,7 @@ package dev.paysaga.stack.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.stack.events.JsonEvents;
 import dev.paysaga.stack.events.Tail;
@@ -120,7 +121,7 @@ final class Timeline implements AutoCloseable {
             }
             if (field.getKey().endsWith("mount") && json.has("currency")) {
                 text.add(field.getKey() + " "
-                        + money(value.asLong(), json.get("currency").asText()));
+                        + Amounts.format(value.asLong(), json.get("currency").asText()));
             } else if (value.isArray()) {
                 text.add(lines(value));
             } else {
@@ -135,12 +136,6 @@ final class Timeline implements AutoCloseable {
         lines.forEach(line -> parts.add(
                 line.path("quantity").asText() + " × " + line.path("sku").asText()));
         return String.join(" + ", parts);
-    }
-
-    /** An amount with decimals: {@code 12.50 EUR}. */
-    static String money(long minor, String currency) {
-        int digits = java.util.Currency.getInstance(currency).getDefaultFractionDigits();
-        return java.math.BigDecimal.valueOf(minor, digits).toPlainString() + " " + currency;
     }
 
     @Override

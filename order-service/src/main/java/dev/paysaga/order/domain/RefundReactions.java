@@ -1,5 +1,6 @@
 package dev.paysaga.order.domain;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.RefundCompleted;
@@ -67,11 +68,12 @@ public final class RefundReactions {
                     "Order " + now.orderId() + " has had " + MOST_REFUNDS + " refunds, and may have no more.");
         }
         if (terms.amount() > now.refundable()) {
+            String currency = now.terms().currency();
             return new Outcome.Refused(
                     Refusal.REFUND_EXCEEDS_CAPTURED,
-                    "Of order " + now.orderId() + ", " + now.refundable() + " of "
-                            + now.terms().amount() + " " + now.terms().currency()
-                            + " minor units can still be refunded, not " + terms.amount() + ".");
+                    "Of order " + now.orderId() + ", " + Amounts.format(now.refundable(), currency) + " of "
+                            + Amounts.format(now.terms().amount(), currency) + " can still be refunded, not "
+                            + Amounts.format(terms.amount(), currency) + ".");
         }
         if (!now.canRestock(terms.restock())) {
             return new Outcome.Refused(

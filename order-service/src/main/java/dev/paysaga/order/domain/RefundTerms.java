@@ -21,7 +21,7 @@ public record RefundTerms(
     /** @throws IllegalArgumentException if the amount is below 1 */
     public RefundTerms {
         if (amount < 1) {
-            throw new IllegalArgumentException("refund " + refundNo + " cannot be for " + amount);
+            throw new IllegalArgumentException("refund " + refundNo + " cannot be for " + amount + " minor units");
         }
         restock = List.copyOf(restock);
     }

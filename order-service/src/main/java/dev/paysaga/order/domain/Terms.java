@@ -1,5 +1,6 @@
 package dev.paysaga.order.domain;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderLine;
 import java.util.HashSet;
 import java.util.List;
@@ -44,8 +45,8 @@ public record Terms(
                     "order " + merchantId + "/" + outTradeNo + " has two lines of one product at one price");
         }
         if (amount < 0 || amount != total(lines)) {
-            throw new IllegalArgumentException("order " + merchantId + "/" + outTradeNo + " cannot be for " + amount
-                    + ": its lines total " + total(lines));
+            throw new IllegalArgumentException("order " + merchantId + "/" + outTradeNo + " cannot be for "
+                    + Amounts.format(amount, currency) + ": its lines total " + Amounts.format(total(lines), currency));
         }
     }
 

@@ -563,6 +563,11 @@ class ReactionsTest {
         assertThat(describe(paid)).isEqualTo("PAID");
         assertThat(refusal(RefundReactions.request(refund("R1", 1, new RestockLine("tea", 1L)), paid)))
                 .isEqualTo(Refusal.REFUND_EXCEEDS_CAPTURED);
+        assertThat(RefundReactions.request(refund("R1", 650), paid))
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.detail())
+                                .endsWith("0.00 EUR of 0.00 EUR can still be refunded, not 6.50 EUR."));
     }
 
     @Test

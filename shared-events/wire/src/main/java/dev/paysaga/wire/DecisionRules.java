@@ -76,6 +76,8 @@ final class DecisionRules {
             return Optional.empty();
         }
         return Optional.of("it is about " + (refundNo == null ? "no refund" : "refund " + refundNo) + " and "
-                + (question.amount() == null ? "no money" : question.amount() + " " + question.currency()));
+                + (question.amount() == null
+                        ? "no money"
+                        : question.amount() + " minor units of " + question.currency()));
     }
 }

@@ -40,7 +40,7 @@ final class DecisionRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        // action         | refund | amount | contradicts a work order about refund r1 and 500 EUR
+        // action         | refund | amount | contradicts a work order about refund r1 and 5.00 EUR
         "RETRY            ,        ,        , false",
         "RETRY            , r1     , 500    , false",
         "RETRY            , r2     ,        , true",
@@ -53,6 +53,9 @@ final class DecisionRulesTest {
         var question = new Question(new UUID(0, 1), new UUID(0, 2), "shop", "KIND", "EUR", 500L, "detail");
 
         assertThat(Operations.NONE.contradiction(decision, question, "r1"))
-                .isEqualTo(contradicts ? Optional.of("it is about refund r1 and 500 EUR") : Optional.empty());
+                .isEqualTo(
+                        contradicts
+                                ? Optional.of("it is about refund r1 and 500 minor units of EUR")
+                                : Optional.empty());
     }
 }

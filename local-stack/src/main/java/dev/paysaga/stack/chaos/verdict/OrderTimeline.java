@@ -1,5 +1,6 @@
 package dev.paysaga.stack.chaos.verdict;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.stack.chaos.faults.RunLog;
 import dev.paysaga.stack.processes.Databases;
 import java.sql.Connection;
@@ -27,7 +28,7 @@ public final class OrderTimeline {
             "account",
             List.of(
                     "select at, 'payment ' || from_state || ' -> ' || to_state || ', event ' || event_id from payment_events where payment_id = ?",
-                    "select created_at, kind || ' ' || amount || ' ' || currency || ' from ' || debit_account || ' to ' || credit_account from transfers where order_id = ?"),
+                    "select created_at, kind || ' from ' || debit_account || ' to ' || credit_account, amount, currency from transfers where order_id = ?"),
             "notification",
             List.of(
                     "select recorded_at, 'notified ' || kind || coalesce(' ' || refund_no, '') from notifications where order_id = ?"));
@@ -63,7 +64,10 @@ public final class OrderTimeline {
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     Instant at = rows.getTimestamp(1).toInstant();
-                    entries.add(new RunLog.Entry(at, "%-12s %s".formatted(service, rows.getString(2))));
+                    boolean hasAmount = rows.getMetaData().getColumnCount() > 2;
+                    String amount =
+                            hasAmount ? ": " + Amounts.format(rows.getLong("amount"), rows.getString("currency")) : "";
+                    entries.add(new RunLog.Entry(at, "%-12s %s%s".formatted(service, rows.getString(2), amount)));
                 }
             }
         }

@@ -290,7 +290,7 @@ public final class PromiseAudit {
                 addDifference(
                         "deposits-differ-from-ledger",
                         account,
-                        sum + " were deposited, according to the ledger " + moved);
+                        sum + " minor units were deposited, according to the ledger " + moved);
             }
         });
     }
