@@ -4,8 +4,10 @@ import dev.paysaga.stack.chaos.Chaos;
 import dev.paysaga.stack.chaos.faults.ContainerNetworks;
 import dev.paysaga.stack.chaos.faults.NetworkFaults;
 import dev.paysaga.stack.chaos.faults.Proxies;
+import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.processes.StackFailure;
+import dev.paysaga.stack.processes.StandbyMode;
 import dev.paysaga.stack.processes.compose.ComposeSystem;
 import dev.paysaga.stack.processes.embedded.Stack;
 import java.io.IOException;
@@ -53,10 +55,19 @@ final class ChaosCommand extends PaysagaCommand {
                     "The embedded stack, which is started and stopped, or the containers of docker compose, which must be running.")
     private Backend against = Backend.EMBEDDED;
 
+    @Option(
+            names = "--standbys",
+            paramLabel = "sync|async",
+            description = "Give each database a standby, and add lag and failover to the faults.")
+    private StandbyMode standbys = StandbyMode.NONE;
+
     @Override
     public Integer call() {
         if (minutes <= 0 || rate < 1 || every < 1) {
             throw usageError("--minutes and --rate must be positive, --every at least 1");
+        }
+        if (against == Backend.COMPOSE && standbys != StandbyMode.NONE) {
+            throw usageError("--standbys needs the embedded stack: the containers have no standbys");
         }
         ChaosResult result = against == Backend.COMPOSE ? inContainers() : embedded();
         if (markdown != null) {
@@ -76,7 +87,9 @@ final class ChaosCommand extends PaysagaCommand {
         Stack direct = stack();
         var proxies = new Proxies(direct.ports());
         Stack stack = direct.withWiring(proxies);
-        var chaos = new Chaos(stack, Terminal.OUT);
+        StandbyFaults standbyFaults =
+                standbys == StandbyMode.NONE ? null : new StandbyFaults(stack, standbys, stack.databases());
+        var chaos = new Chaos(stack, Map.of(), standbyFaults, Terminal.OUT);
         // After an interruption, no process may stay paused, or connected to proxies that no longer exist.
         var interruption = new Thread(() -> {
             chaos.abandon();
@@ -86,6 +99,9 @@ final class ChaosCommand extends PaysagaCommand {
         try (proxies) {
             // Running processes are connected directly, and must start again to use the proxies.
             stack.down();
+            if (standbys != StandbyMode.NONE) {
+                stack.useStandbys(standbys);
+            }
             Terminal.OUT.println("Starting ...");
             stack.up(Map.of());
             if (minutes >= LONG_RUN_MINUTES) {

@@ -15,7 +15,9 @@ import dev.paysaga.stack.chaos.faults.NetworkFaults;
 import dev.paysaga.stack.chaos.faults.ProcessSupervisor;
 import dev.paysaga.stack.chaos.faults.RunLog;
 import dev.paysaga.stack.chaos.faults.ScheduledFault;
+import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
+import dev.paysaga.stack.chaos.verdict.FailoverVerdict;
 import dev.paysaga.stack.chaos.verdict.OrderTimeline;
 import dev.paysaga.stack.chaos.verdict.PromiseAudit;
 import dev.paysaga.stack.chaos.verdict.WebhookAudit;
@@ -49,6 +51,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs load and faults on a running system, waits until no event is in flight, and checks the result. */
 public final class Chaos {
@@ -78,6 +81,8 @@ public final class Chaos {
     private final Map<Fault, List<Duration>> recoveries = new ConcurrentHashMap<>();
     private final AtomicInteger notInjected = new AtomicInteger();
     private final AtomicBoolean abandoned = new AtomicBoolean();
+    private final List<Difference> failedFailovers = new CopyOnWriteArrayList<>();
+    private final @Nullable StandbyFaults standbys;
 
     /** @param out receives a line for each fault */
     public Chaos(PaymentSystem system, PrintStream out) {
@@ -91,6 +96,13 @@ public final class Chaos {
      * @param out receives a line for each fault
      */
     public Chaos(PaymentSystem system, Map<String, Integer> replicas, PrintStream out) {
+        this(system, replicas, null, out);
+    }
+
+    /** @param standbys adds lag and failover to the faults; null for neither */
+    public Chaos(
+            PaymentSystem system, Map<String, Integer> replicas, @Nullable StandbyFaults standbys, PrintStream out) {
+        this.standbys = standbys;
         this.system = system;
         this.out = out;
         this.services = new Services(system, replicas);
@@ -107,19 +119,36 @@ public final class Chaos {
      */
     public ChaosResult run(NetworkFaults network, long seed, Duration length, int rate, Duration interval) {
         List<ScheduledFault> schedule =
-                FaultSchedule.of(seed, length, interval, FaultInjector.targets(system, network));
+                FaultSchedule.of(seed, length, interval, FaultInjector.targets(system, network, standbys != null));
         String setting = "%.3g minutes at %d clients/s, a fault every %d s"
                 .formatted(length.toSeconds() / 60.0, rate, interval.toSeconds());
+        if (standbys != null) {
+            setting += standbys.losesCommits() ? ", asynchronous standbys" : ", synchronous standbys";
+        }
         out.printf("%s, seed %d: %d faults%n", setting, seed, schedule.size());
         network.limits().forEach(out::println);
         var counts = new LinkedHashMap<String, Long>();
-        return check(seed, setting, (number, random) -> ClientTask.draw(random), counts, (clients, supervisor) -> {
+        ClientLoad.TaskChoice tasks =
+                (number, random) -> standbys == null ? ClientTask.draw(random) : ClientTask.drawForFailovers(random);
+        return check(seed, setting, tasks, counts, (clients, supervisor) -> {
             // Its own connections, so that it does not wait for those of the clients.
             var recovery = new RecoveryProbe(new Services(system), "probe-" + newRunName());
             recovery.prepare();
-            inject(schedule, new FaultInjector(system, supervisor, network), recovery, () -> clients.run(rate, length));
+            inject(
+                    schedule,
+                    new FaultInjector(system, supervisor, network, standbys),
+                    recovery,
+                    () -> clients.run(rate, length));
             counts.put("faults", (long) schedule.size() - notInjected.get());
             counts.put("faults that could not be done", (long) notInjected.get());
+            if (standbys != null) {
+                counts.putAll(standbys.counts());
+                counts.put(
+                        "failed attempts that clients retried",
+                        services.repeats().reasons().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum());
+            }
         });
     }
 
@@ -233,6 +262,7 @@ public final class Chaos {
                 .filter(PaymentSystem.State::isReady)
                 .map(PaymentSystem.State::name)
                 .toList();
+        FailoverVerdict failovers = standbys == null ? null : new FailoverVerdict(system, standbys);
         InFlight.Pending pending;
         List<Difference> broken;
         try (var requests = new OrderRequestPublisher(system, promises);
@@ -250,9 +280,12 @@ public final class Chaos {
             counts.put("clients without an answer", clients.unserved());
             counts.put("processes that gave up and were started again", (long) supervisor.endedByThemselves());
             out.println("All clients have finished. Waiting until no event is in flight ...");
+            if (failovers != null) {
+                failovers.awaitRecovery();
+            }
             pending = system.inFlight().awaitDrained(SETTLING);
             servers.await(SETTLING);
-            broken = broken(run, promises, pending.none(), servers.arrivals());
+            broken = broken(run, promises, pending.none(), servers.arrivals(), failovers);
             counts.put("webhooks", (long) servers.arrivals().size());
         }
         Report books = Reconciliation.of(system);
@@ -260,6 +293,11 @@ public final class Chaos {
         count(run, counts);
         var result = new ChaosResult(
                 seed, setting, pending.none() ? "" : pending.toString(), books, broken, Map.copyOf(recoveries), counts);
+        try {
+            result = failovers == null ? result : failovers.complete(result);
+        } catch (SQLException e) {
+            throw unreadable(e);
+        }
         print(result);
         return result;
     }
@@ -289,6 +327,9 @@ public final class Chaos {
             faults.inject(injection);
         } catch (RuntimeException failed) {
             notInjected.incrementAndGet();
+            if (injection.fault() == Fault.FAILOVER) {
+                failedFailovers.add(new Difference("failover-failed", injection.target(), failed.toString()));
+            }
             log.add("%s: could not be done: %s".formatted(injection, failed));
             out.printf(
                     "  %5.1f s  %-50s could not be done: %s%n", injection.at().toMillis() / 1e3, injection, failed);
@@ -304,14 +345,22 @@ public final class Chaos {
                 injection.at().toMillis() / 1e3, injection, recovered.toMillis() / 1e3);
     }
 
-    private List<Difference> broken(String run, Promises promises, boolean atRest, List<Arrival> webhooks) {
+    private List<Difference> broken(
+            String run,
+            Promises promises,
+            boolean atRest,
+            List<Arrival> webhooks,
+            @Nullable FailoverVerdict failovers) {
         try {
-            var broken = new ArrayList<>(PromiseAudit.of(system.databases(), run, promises, atRest));
+            var broken = new ArrayList<>(failedFailovers);
+            broken.addAll(
+                    failovers == null
+                            ? PromiseAudit.of(system.databases(), run, promises, atRest)
+                            : failovers.broken(run, promises, atRest));
             broken.addAll(WebhookAudit.of(system.databases(), run, webhooks));
             return broken;
         } catch (SQLException e) {
-            throw new StackFailure(
-                    "Cannot read the databases: " + e.getMessage() + ". See " + Layout.command("status"), e);
+            throw unreadable(e);
         }
     }
 
@@ -332,9 +381,13 @@ public final class Chaos {
                             "select count(*) from work_orders where refund_no is not null and merchant_id like '" + run
                                     + "%'"));
         } catch (SQLException e) {
-            throw new StackFailure(
-                    "Cannot read the databases: " + e.getMessage() + ". See " + Layout.command("status"), e);
+            throw unreadable(e);
         }
+    }
+
+    private static StackFailure unreadable(SQLException e) {
+        return new StackFailure(
+                "Cannot read the databases: " + e.getMessage() + ". See " + Layout.command("status"), e);
     }
 
     private static long number(Connection db, String query) throws SQLException {
@@ -348,6 +401,7 @@ public final class Chaos {
     private void print(ChaosResult result) {
         out.println();
         out.print(result.books().text());
+        result.tolerated().forEach(difference -> out.println("  tolerated: " + difference));
         out.println();
         out.print(result.markdown());
         if (!result.clean()) {

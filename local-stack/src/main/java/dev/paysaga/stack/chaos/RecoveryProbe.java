@@ -16,8 +16,11 @@ final class RecoveryProbe {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+    /** The {@code status} member of the problem for an order that a failover has lost. */
+    private static final String LOST = "404";
+
     /** A canceling order is final for the probe: its compensation can wait behind others without an outage. */
-    private static final Set<String> DECIDED = Set.of("PAID", "CANCELING", "CANCELED");
+    private static final Set<String> DECIDED = Set.of("PAID", "CANCELING", "CANCELED", LOST);
 
     private final Merchant merchant;
     private final AtomicInteger probes = new AtomicInteger();

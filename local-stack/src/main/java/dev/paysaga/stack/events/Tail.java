@@ -109,6 +109,14 @@ public final class Tail implements AutoCloseable {
         }
     }
 
+    /** Passes each record to the reader, at least up to the current end of the topics. */
+    public void readToEnd(Consumer<Seen> reader) {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+        follow(
+                reader,
+                () -> ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue()));
+    }
+
     private Seen seen(ConsumerRecord<byte[], byte[]> record) {
         SpecificRecord event = null;
         String problem = null;

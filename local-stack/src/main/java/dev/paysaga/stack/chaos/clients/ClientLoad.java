@@ -31,6 +31,11 @@ public final class ClientLoad {
 
     private static final int SLOW_MILLIS = 3_000;
 
+    /** About as long as a standby lags, so that a failover often falls between two requests of one client. */
+    private static final int LONGEST_PAUSE_MILLIS = 15_000;
+
+    private static final int RETRIES = 3;
+
     private static final int WAIT_SECONDS = 5;
 
     /**
@@ -187,6 +192,13 @@ public final class ClientLoad {
                 requests.publish(terms);
                 requests.publish(terms);
             }
+            case KEEP_RETRYING -> keepRetrying(shop, shop.normalOrder(number, random), random);
+            case OVERSPEND -> {
+                for (Terms terms : shop.ordersBeyondFunds(number, 2, random)) {
+                    pause(random);
+                    shop.place(terms, ShopClient.newKey());
+                }
+            }
             case DELIVER -> {
                 Terms terms = shop.normalOrder(number, random);
                 shop.deposit(terms.payer(), "d-" + number, terms.amount());
@@ -194,6 +206,24 @@ public final class ClientLoad {
                 shop.receive(terms.sku(), "r-" + number, terms.quantity());
             }
         }
+    }
+
+    private static void keepRetrying(ShopClient shop, Terms terms, Random random) {
+        String key = ShopClient.newKey();
+        for (int i = 0; i < RETRIES; i++) {
+            shop.place(terms, key);
+            pause(random);
+        }
+        String orderId = shop.place(terms, key);
+        if (shop.awaitPaid(orderId)) {
+            shop.refund(orderId, "retried", terms.amount() / 3, terms.sku(), 0);
+            pause(random);
+            shop.refund(orderId, "retried", terms.amount() / 3, terms.sku(), 0);
+        }
+    }
+
+    private static void pause(Random random) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(LONGEST_PAUSE_MILLIS)));
     }
 
     private static void cancel(ShopClient shop, Terms terms, Random random) {

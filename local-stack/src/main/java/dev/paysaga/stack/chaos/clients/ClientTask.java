@@ -26,7 +26,11 @@ public enum ClientTask {
     /** Published to {@code order.requests}, twice. */
     BY_KAFKA(5),
     /** Deposits money and receives goods. */
-    DELIVER(3);
+    DELIVER(3),
+    /** Repeats an order and its refund over many seconds, as if the responses were lost. */
+    KEEP_RETRYING(0),
+    /** Two orders, seconds apart, from a wallet that can pay for one. */
+    OVERSPEND(0);
 
     private static final int ALL =
             java.util.Arrays.stream(values()).mapToInt(task -> task.share).sum();
@@ -35,6 +39,15 @@ public enum ClientTask {
 
     ClientTask(int share) {
         this.share = share;
+    }
+
+    /** As {@link #draw}, but three in ten clients send requests that can fall on both sides of a failover. */
+    public static ClientTask drawForFailovers(Random random) {
+        int percent = random.nextInt(100);
+        if (percent < 15) {
+            return KEEP_RETRYING;
+        }
+        return percent < 30 ? OVERSPEND : draw(random);
     }
 
     /** A random task. The share of each is its probability. */

@@ -62,6 +62,14 @@ public sealed interface Promise {
     record Refund(Instant at, String orderId, String refundNo, long amount, long restock, String refused)
             implements Promise {}
 
+    /** The wallet exists. */
+    record Wallet(Instant at, String merchant, String account) implements Promise {
+        @Override
+        public @Nullable String orderId() {
+            return null;
+        }
+    }
+
     /** The deposit was posted once. */
     record Deposit(Instant at, String merchant, String account, String depositNo, long amount) implements Promise {
         @Override

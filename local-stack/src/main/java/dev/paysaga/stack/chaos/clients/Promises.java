@@ -13,7 +13,14 @@ public final class Promises {
 
     private final Queue<Promise> given = new ConcurrentLinkedQueue<>();
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
-    private final Queue<Answer> unexpected = new ConcurrentLinkedQueue<>();
+    private final Queue<Unexpected> unexpected = new ConcurrentLinkedQueue<>();
+
+    /**
+     * A wrong answer.
+     *
+     * @param subject the order id, {@link Promise.Terms#key order number} or account that the request named; empty if unknown
+     */
+    public record Unexpected(Answer answer, String subject) {}
 
     public void add(Promise promise) {
         given.add(promise);
@@ -26,7 +33,12 @@ public final class Promises {
 
     /** Records a wrong answer, such as a 400 for a valid order. */
     public void unexpected(Answer answer) {
-        unexpected.add(answer);
+        unexpected(answer, answer.text("orderId"));
+    }
+
+    /** Records a wrong answer to a request about this order or account. */
+    public void unexpected(Answer answer, String subject) {
+        unexpected.add(new Unexpected(answer, subject));
     }
 
     public List<Promise> given() {
@@ -38,7 +50,7 @@ public final class Promises {
     }
 
     /** All wrong answers. */
-    public List<Answer> unexpected() {
+    public List<Unexpected> unexpected() {
         return List.copyOf(unexpected);
     }
 }

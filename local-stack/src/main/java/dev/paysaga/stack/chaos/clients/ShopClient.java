@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** A merchant with wallets and products, and requests about its orders. Records all answers. */
 public final class ShopClient {
@@ -77,6 +78,7 @@ public final class ShopClient {
 
     private void openWallet(String account, long money) {
         merchant.openWallet(account, CURRENCY, 0);
+        promises.add(new Promise.Wallet(Instant.now(), merchant.id(), account));
         deposit(account, "first-" + account, money);
     }
 
@@ -86,7 +88,7 @@ public final class ShopClient {
                 "/v1/accounts/" + account + "/deposits",
                 Services.json(Map.of("depositNo", depositNo, "amount", amount)),
                 merchant.token());
-        if (hasStatus(answer, 201)) {
+        if (hasStatus(answer, 201, account)) {
             promises.add(new Promise.Deposit(Instant.now(), merchant.id(), account, depositNo, amount));
         }
     }
@@ -116,7 +118,7 @@ public final class ShopClient {
     }
 
     private void status(Answer answer, String account, String status) {
-        if (hasStatus(answer, 200)) {
+        if (hasStatus(answer, 200, account)) {
             promises.add(new Promise.Status(Instant.now(), merchant.id(), account, status));
         }
     }
@@ -148,6 +150,16 @@ public final class ShopClient {
         String payer = "closing-" + outTradeNo;
         openWallet(payer, 10_000);
         return order(outTradeNo, payer, "sku-" + random.nextInt(PRODUCTS), 1, 100 + random.nextInt(2_000));
+    }
+
+    /** Orders of a new wallet that can pay for only one of them. */
+    List<Terms> ordersBeyondFunds(String number, int count, Random random) {
+        String payer = "tight-" + number;
+        long price = 100L + random.nextInt(2_000);
+        openWallet(payer, price);
+        return IntStream.range(0, count)
+                .mapToObj(i -> order(number + "-" + i, payer, "sku-" + random.nextInt(PRODUCTS), 1, price))
+                .toList();
     }
 
     private Terms order(String outTradeNo, String payer, String sku, long quantity, long unitPrice) {
@@ -197,7 +209,7 @@ public final class ShopClient {
     void placeWithOtherContent(Terms terms) {
         var other = order(terms.outTradeNo(), terms.payer(), terms.sku(), terms.quantity(), 2 * terms.amount() + 1);
         Answer answer = services.post("order", "/v1/orders", body(other), merchant.token());
-        if (hasStatus(answer, 409)) {
+        if (hasStatus(answer, 409, terms.key())) {
             promises.add(new Promise.Conflict(Instant.now(), other));
         }
     }
@@ -217,7 +229,7 @@ public final class ShopClient {
         if (answer.status() == 202 || answer.status() == 409 && answer.problem().equals("order-not-cancelable")) {
             promises.add(new Promise.Cancel(Instant.now(), orderId, answer.ok()));
         } else {
-            promises.unexpected(answer);
+            promises.unexpected(answer, orderId);
         }
     }
 
@@ -226,7 +238,7 @@ public final class ShopClient {
         if (answer.status() == 202 || answer.status() == 409 || answer.status() == 422) {
             promises.add(new Promise.Refund(Instant.now(), orderId, refundNo, amount, restock, answer.problem()));
         } else {
-            promises.unexpected(answer);
+            promises.unexpected(answer, orderId);
         }
     }
 
@@ -237,7 +249,7 @@ public final class ShopClient {
         while (System.nanoTime() < deadline) {
             Answer order = merchant.order(orderId);
             if (!order.ok()) {
-                promises.unexpected(order);
+                promises.unexpected(order, orderId);
                 return false;
             }
             switch (order.text("status")) {
@@ -259,9 +271,9 @@ public final class ShopClient {
         return false;
     }
 
-    private boolean hasStatus(Answer answer, int status) {
+    private boolean hasStatus(Answer answer, int status, String subject) {
         if (answer.status() != status) {
-            promises.unexpected(answer);
+            promises.unexpected(answer, subject);
         }
         return answer.status() == status;
     }

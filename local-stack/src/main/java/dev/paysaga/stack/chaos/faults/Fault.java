@@ -23,7 +23,11 @@ public enum Fault {
     /** A replica of a service is added for a while, or removed for a while. */
     REPLICA("added or taken away"),
     /** A service runs for a while with a wall clock that is minutes ahead or behind. */
-    CLOCK("with a wrong clock");
+    CLOCK("with a wrong clock"),
+    /** Replication to a database's standby is cut for a while. */
+    LAG("not replicated"),
+    /** Replication is cut for a while; then the primary is killed and its standby promoted. */
+    FAILOVER("failed over after lagging");
 
     private final String text;
 

@@ -10,11 +10,16 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** Causes the faults of a schedule, and ends them. */
 public final class FaultInjector {
@@ -50,8 +55,16 @@ public final class FaultInjector {
     private final ProcessSupervisor supervisor;
     private final NetworkFaults network;
     private final TopicFaults records;
+    private final @Nullable StandbyFaults standbys;
+    private final Map<String, Lock> databaseLocks = new ConcurrentHashMap<>();
 
-    public FaultInjector(PaymentSystem system, ProcessSupervisor supervisor, NetworkFaults network) {
+    /** @param standbys null for a run without lag and failover */
+    public FaultInjector(
+            PaymentSystem system,
+            ProcessSupervisor supervisor,
+            NetworkFaults network,
+            @Nullable StandbyFaults standbys) {
+        this.standbys = standbys;
         this.system = system;
         this.supervisor = supervisor;
         this.network = network;
@@ -59,9 +72,11 @@ public final class FaultInjector {
     }
 
     /** The possible targets of each kind of fault in this system. */
-    public static Map<Fault, List<String>> targets(PaymentSystem system, NetworkFaults network) {
-        List<String> processes =
-                system.states().stream().map(PaymentSystem.State::name).toList();
+    public static Map<Fault, List<String>> targets(PaymentSystem system, NetworkFaults network, boolean standbys) {
+        List<String> processes = system.states().stream()
+                .map(PaymentSystem.State::name)
+                .filter(name -> !name.endsWith(Databases.STANDBY))
+                .toList();
         List<String> services = Databases.SERVICES;
         List<String> databases =
                 services.stream().map(service -> service + "-db").toList();
@@ -78,6 +93,12 @@ public final class FaultInjector {
                         case REWIND -> services;
                         case REPLICA -> network.replicas();
                         case CLOCK -> network.hasClocks() ? services : List.of();
+                        case LAG, FAILOVER ->
+                            standbys
+                                    ? Databases.ALL.stream()
+                                            .map(Databases::primary)
+                                            .toList()
+                                    : List.of();
                     });
         }
         return targets;
@@ -85,6 +106,21 @@ public final class FaultInjector {
 
     /** Causes a fault and ends it. Returns when it has ended. */
     public void inject(ScheduledFault injection) {
+        if (standbys == null || !injection.target().matches("[a-z]+-db")) {
+            cause(injection);
+            return;
+        }
+        // A failover can take longer than the schedule allows for, and must not be killed while it moves files.
+        Lock lock = databaseLocks.computeIfAbsent(injection.target(), database -> new ReentrantLock(true));
+        lock.lock();
+        try {
+            cause(injection);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void cause(ScheduledFault injection) {
         String target = injection.target();
         switch (injection.fault()) {
             case KILL -> {
@@ -122,6 +158,9 @@ public final class FaultInjector {
                     throw new IllegalStateException("nothing was published");
                 }
             }
+            case LAG -> Objects.requireNonNull(standbys).lag(serviceOf(target), injection.lasting());
+            case FAILOVER ->
+                Objects.requireNonNull(standbys).failOver(serviceOf(target), injection.lasting(), supervisor);
             case REWIND -> rewind(target);
             case REPLICA -> changeNumber(target, injection.lasting());
             case CLOCK -> {
@@ -219,7 +258,7 @@ public final class FaultInjector {
         }
     }
 
-    private static void waitFor(Duration time) {
+    static void waitFor(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);

@@ -16,18 +16,21 @@ import org.jspecify.annotations.Nullable;
  * The times, kinds and targets of faults. The same seed gives the same schedule.
  *
  * <p>Kinds and targets are drawn without replacement until all were used. So a run of three minutes has each kind of fault, and a run of an
- * hour has each kind for each target.
+ * hour has each kind for each target. Failovers are not drawn but evenly spaced, so that each database gets one.
  */
 public final class FaultSchedule {
 
     /** Time for a process to start on a busy machine before it gets the next fault. */
     private static final Duration PAUSE_AFTER_FAULT = Duration.ofSeconds(20);
 
+    private static final Duration LONGEST_FAILOVER_INTERVAL = Duration.ofSeconds(75);
+
     private final Random random;
     private final Map<Fault, List<String>> targets;
     private final Deque<Fault> faults = new ArrayDeque<>();
     private final Map<Fault, Deque<String>> undrawn = new EnumMap<>(Fault.class);
     private final Map<String, Duration> busyUntil = new HashMap<>();
+    private int failovers;
 
     private FaultSchedule(long seed, Map<Fault, List<String>> targets) {
         // The algorithm is part of Java's specification, so a seed gives the same schedule on all machines and
@@ -54,7 +57,10 @@ public final class FaultSchedule {
         var schedule = new FaultSchedule(seed, present);
         var injections = new ArrayList<ScheduledFault>();
         for (Duration at = interval; at.compareTo(length) < 0 && !present.isEmpty(); at = at.plus(interval)) {
-            ScheduledFault next = schedule.next(at, length.minus(at));
+            ScheduledFault next = schedule.failover(at, length);
+            if (next == null) {
+                next = schedule.next(at, length.minus(at));
+            }
             if (next != null) {
                 injections.add(next);
             }
@@ -62,11 +68,31 @@ public final class FaultSchedule {
         return List.copyOf(injections);
     }
 
+    /** Null if none is due, or if the databases whose turn it is are busy with other faults. */
+    private @Nullable ScheduledFault failover(Duration at, Duration length) {
+        int databases = targets.getOrDefault(Fault.FAILOVER, List.of()).size();
+        Duration interval = Collections.min(List.of(LONGEST_FAILOVER_INTERVAL, length.dividedBy(databases + 1L)));
+        if (databases == 0 || at.compareTo(interval.multipliedBy(failovers + 1L)) < 0) {
+            return null;
+        }
+        ScheduledFault failover = plan(Fault.FAILOVER, at, length.minus(at));
+        if (failover != null) {
+            failovers++;
+        }
+        return failover;
+    }
+
     private @Nullable ScheduledFault next(Duration at, Duration left) {
         if (faults.isEmpty()) {
-            faults.addAll(shuffled(targets.keySet().stream().sorted().toList()));
+            faults.addAll(shuffled(targets.keySet().stream()
+                    .filter(fault -> fault != Fault.FAILOVER)
+                    .sorted()
+                    .toList()));
         }
-        Fault fault = faults.removeFirst();
+        return faults.isEmpty() ? null : plan(faults.removeFirst(), at, left);
+    }
+
+    private @Nullable ScheduledFault plan(Fault fault, Duration at, Duration left) {
         String target = target(fault, at);
         if (target == null) {
             return null;
@@ -99,7 +125,7 @@ public final class FaultSchedule {
             case KILL -> milliseconds(0, 6_000);
             // Short pauses are not noticed, long ones lead to time-outs: each causes different errors.
             case PAUSE -> random.nextBoolean() ? milliseconds(200, 3_000) : milliseconds(5_000, 15_000);
-            case DELAY -> milliseconds(5_000, 15_000);
+            case DELAY, LAG, FAILOVER -> milliseconds(5_000, 15_000);
             // Sometimes long enough for sessions and leases to expire.
             case PARTITION -> random.nextBoolean() ? milliseconds(500, 4_000) : milliseconds(10_000, 25_000);
             case FULL_DISK -> milliseconds(2_000, 12_000);

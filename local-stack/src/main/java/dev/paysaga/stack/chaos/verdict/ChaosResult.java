@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param broken the answers to clients that do not hold
  * @param recoveries the time from the end of each fault until an order was paid again, by kind of fault
  * @param counts numbers of the run by name, in the order in which they are printed
+ * @param tolerated with asynchronous standbys: lost requests that were never published, and differences that have a work order
  */
 public record ChaosResult(
         long seed,
@@ -27,22 +28,37 @@ public record ChaosResult(
         Report books,
         List<Difference> broken,
         Map<Fault, List<Duration>> recoveries,
-        Map<String, Long> counts) {
+        Map<String, Long> counts,
+        List<Difference> tolerated) {
 
     public ChaosResult {
         broken = List.copyOf(broken);
         recoveries = Map.copyOf(recoveries);
+        tolerated = List.copyOf(tolerated);
     }
 
-    /** Whether no work is in flight, reconciliation finds no difference, and all answers hold. */
+    /** A result in which no difference is tolerated. */
+    public ChaosResult(
+            long seed,
+            String setting,
+            String pending,
+            Report books,
+            List<Difference> broken,
+            Map<Fault, List<Duration>> recoveries,
+            Map<String, Long> counts) {
+        this(seed, setting, pending, books, broken, recoveries, counts, List.of());
+    }
+
+    /** Whether no work is in flight, and nothing is {@link #wrong}. */
     public boolean clean() {
-        return pending.isEmpty() && books.clean() && broken.isEmpty();
+        return pending.isEmpty() && wrong().isEmpty();
     }
 
-    /** All differences. */
+    /** All differences that are not tolerated. */
     public List<Difference> wrong() {
         var all = new ArrayList<>(broken);
         all.addAll(books.differences());
+        all.removeAll(tolerated);
         return all;
     }
 

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +54,7 @@ public final class PromiseAudit {
     private final Map<String, Long> depositTransfers = new HashMap<>();
     private final Map<String, Long> depositRows = new HashMap<>();
     private final List<Difference> differences = new ArrayList<>();
+    private final Map<Promise, Difference> lost = new LinkedHashMap<>();
 
     PromiseAudit() {}
 
@@ -65,6 +67,10 @@ public final class PromiseAudit {
      */
     public static List<Difference> of(Databases databases, String merchants, Promises promises, boolean atRest)
             throws SQLException {
+        return read(databases, merchants).differences(promises, atRest);
+    }
+
+    static PromiseAudit read(Databases databases, String merchants) throws SQLException {
         var audit = new PromiseAudit();
         try (Connection order = databases.connect("order");
                 Connection account = databases.connect("account");
@@ -76,19 +82,62 @@ public final class PromiseAudit {
                 audit.readParked(service, database, merchants + "%");
             }
         }
-        return audit.differences(promises, atRest);
+        return audit;
     }
 
     /** The differences to the rows that were {@link #add added}. */
     List<Difference> differences(Promises promises, boolean atRest) {
-        promises.given().forEach(this::check);
-        promises.unexpected()
-                .forEach(answer -> addDifference("unexpected-answer", answer.text("orderId"), answer.toString()));
+        return differences(promises, atRest, AllowedLoss.NONE);
+    }
+
+    /** The same without the {@link #allowedLosses allowed losses} and their consequences. */
+    List<Difference> differences(Promises promises, boolean atRest, AllowedLoss allowed) {
+        for (Promise promise : promises.given()) {
+            int before = differences.size();
+            check(promise);
+            if (differences.size() > before && allowed.covers(promise)) {
+                lost.put(promise, differences.removeLast());
+            }
+        }
+        promises.unexpected().stream()
+                .filter(wrong -> lost.keySet().stream().noneMatch(promise -> followsFromLoss(wrong, promise)))
+                .forEach(wrong -> addDifference(
+                        "unexpected-answer", wrong.subject(), wrong.answer().toString()));
         checkUnrequested(promises);
         if (atRest) {
             checkUnsettled();
         }
         return List.copyOf(differences);
+    }
+
+    /** One entry for each lost request, however often it was acknowledged. */
+    List<Difference> allowedLosses() {
+        var distinct = new LinkedHashMap<String, Difference>();
+        lost.values().forEach(loss -> distinct.putIfAbsent(loss.rule() + " " + loss.subject(), loss));
+        return List.copyOf(distinct.values());
+    }
+
+    /** A lost order or wallet is not found, and the number of a lost order can be used for other content. */
+    private static boolean followsFromLoss(Promises.Unexpected wrong, Promise loss) {
+        boolean notFound = wrong.answer().status() == 404;
+        if (loss instanceof Promise.Accepted order) {
+            return notFound
+                    ? wrong.subject().equals(order.orderId())
+                    : wrong.answer().ok()
+                            && wrong.subject().equals(order.terms().key());
+        }
+        return notFound
+                && loss instanceof Promise.Wallet wallet
+                && wrong.subject().equals(wallet.account());
+    }
+
+    private boolean closureWasLost(String orderId) {
+        Order order = orders.get(orderId);
+        return order != null
+                && lost.keySet().stream()
+                        .anyMatch(promise -> promise instanceof Promise.Status status
+                                && status.merchant().equals(order.terms().merchant())
+                                && status.account().equals(order.terms().payer()));
     }
 
     void add(Order found) {
@@ -221,6 +270,11 @@ public final class PromiseAudit {
                 }
             }
             case Promise.Refund refund -> check(refund);
+            case Promise.Wallet wallet -> {
+                if (!statuses.containsKey(wallet.merchant() + "/" + wallet.account())) {
+                    addDifference("wallet-lost", wallet.account(), wallet.toString());
+                }
+            }
             case Promise.Deposit deposit -> {
                 Delivery found = deposits.get(deposit.merchant() + "/" + deposit.depositNo());
                 if (!new Delivery(deposit.account(), deposit.amount()).equals(found)) {
@@ -259,7 +313,9 @@ public final class PromiseAudit {
             addDifference("refund-undecided", key, promised.toString());
         } else if (found.state() == REFUND_FAILED) {
             addDifference("refund-failed-without-reason", key, promised.toString());
-        } else if (promised.refundNo().equals(ClientLoad.LATE) && found.state() != REFUND_SUSPENDED) {
+        } else if (promised.refundNo().equals(ClientLoad.LATE)
+                && found.state() != REFUND_SUSPENDED
+                && !closureWasLost(promised.orderId())) {
             addDifference("refunded-to-a-closed-account", key, promised.toString());
         } else if (found.state() == REFUND_SUSPENDED && !workOrders.contains(key)) {
             addDifference("suspended-refund-without-work-order", key, promised.toString());
@@ -327,13 +383,13 @@ public final class PromiseAudit {
         }
     }
 
-    private interface Row {
+    interface Row {
         void read(ResultSet row) throws SQLException;
     }
 
-    private static void each(Connection db, String sql, String like, Row row) throws SQLException {
+    static void each(Connection db, String sql, String parameter, Row row) throws SQLException {
         try (var statement = db.prepareStatement(sql)) {
-            statement.setString(1, like);
+            statement.setString(1, parameter);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     row.read(rows);

@@ -2,6 +2,7 @@ package dev.paysaga.stack.chaos.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.stack.processes.Databases;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -37,7 +38,7 @@ class FaultScheduleTest {
     void three_minutes_have_every_kind_of_fault() {
         assertThat(FaultSchedule.of(5, Duration.ofMinutes(3), INTERVAL, targets()))
                 .extracting(ScheduledFault::fault)
-                .contains(Fault.values());
+                .containsAll(targets().keySet());
     }
 
     @Test
@@ -76,6 +77,29 @@ class FaultScheduleTest {
                 .noneMatch(fault -> fault.fault() == Fault.KILL);
     }
 
+    @Test
+    void a_seed_without_standbys_keeps_its_released_schedule() {
+        assertThat(schedule(7).getLast())
+                .isEqualTo(new ScheduledFault(
+                        Duration.ofSeconds(1790), Fault.PARTITION, "order", Duration.ofMillis(10000)));
+    }
+
+    @Test
+    void with_standbys_ten_minutes_fail_over_every_database() {
+        List<String> databases = Databases.ALL.stream().map(Databases::primary).toList();
+        Map<Fault, List<String>> targets = targets();
+        targets.put(Fault.LAG, databases);
+        targets.put(Fault.FAILOVER, databases);
+
+        for (int seed = 0; seed < 1_000; seed++) {
+            assertThat(FaultSchedule.of(seed, Duration.ofMinutes(10), INTERVAL, targets))
+                    .as("seed %d", seed)
+                    .filteredOn(fault -> fault.fault() == Fault.FAILOVER)
+                    .extracting(ScheduledFault::target)
+                    .containsAll(databases);
+        }
+    }
+
     private static List<ScheduledFault> schedule(long seed) {
         return FaultSchedule.of(seed, LENGTH, INTERVAL, targets());
     }
@@ -85,6 +109,8 @@ class FaultScheduleTest {
         for (Fault fault : Fault.values()) {
             targets.put(fault, PROCESSES);
         }
+        targets.remove(Fault.LAG);
+        targets.remove(Fault.FAILOVER);
         return targets;
     }
 }

@@ -2,14 +2,18 @@ package dev.paysaga.stack.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.stack.chaos.clients.Promise;
 import dev.paysaga.stack.chaos.clients.Promise.Terms;
 import dev.paysaga.stack.chaos.clients.Promises;
+import dev.paysaga.stack.chaos.faults.StandbyFaults.Failover;
 import dev.paysaga.stack.chaos.verdict.PromiseAudit.Order;
 import dev.paysaga.stack.chaos.verdict.PromiseAudit.Refund;
+import dev.paysaga.stack.client.Answer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +24,7 @@ final class PromiseAuditTest {
 
     private static final String ID = "01900000-0000-7000-8000-000000000001";
     private static final int SUSPENDED = 4;
+    private static final Terms TERMS = new Terms("m", "o-1", "payer-1", "EUR", "tea", 1, 300);
 
     private final PromiseAudit audit = new PromiseAudit();
     private final Promises promises = new Promises();
@@ -78,6 +83,57 @@ final class PromiseAuditTest {
         assertThat(audit.differences(promises, true))
                 .extracting(Difference::rule)
                 .containsExactly("order-lost-on-its-way");
+    }
+
+    @ParameterizedTest(name = "{0} at {1} s, {2}-db lagged from 100 to 110 s, {3} published: may be lost is {4}")
+    @CsvSource(textBlock = """
+            order,   105, order,     nothing,         true
+            order,   105, order,     OrderPlaced,     false
+            order,    99, order,     nothing,         false
+            order,   200, order,     nothing,         false
+            order,   105, account,   nothing,         false
+            kafka,   105, order,     nothing,         false
+            paid,    105, order,     nothing,         false
+            cancel,  105, order,     OrderPlaced,     true
+            cancel,  105, order,     OrderCanceled,   false
+            refund,  105, order,     OrderPlaced,     true
+            refund,  105, order,     RefundRequested, false
+            deposit, 105, account,   nothing,         true
+            deposit, 105, inventory, nothing,         false
+            """)
+    void only_unpublished_requests_from_the_time_of_the_lag_may_be_lost(
+            String request, int second, String service, String event, boolean allowed) {
+        Instant at = Instant.ofEpochSecond(second);
+        promises.add(
+                switch (request) {
+                    case "order" -> new Promise.Accepted(at, ID, TERMS);
+                    case "kafka" -> new Promise.Requested(at, TERMS);
+                    case "paid" -> new Promise.Outcome(at, ID, "PAID", "");
+                    case "cancel" -> new Promise.Cancel(at, ID, true);
+                    case "refund" -> new Promise.Refund(at, ID, "all", 300, 0, "");
+                    default -> new Promise.Deposit(at, "m", "payer-1", "d-1", 300);
+                });
+
+        assertThat(audit.differences(promises, true, failover(service, event))).hasSize(allowed ? 0 : 1);
+        assertThat(audit.allowedLosses()).hasSize(allowed ? 1 : 0);
+    }
+
+    @Test
+    void only_a_lost_order_may_be_not_found() {
+        promises.add(new Promise.Accepted(Instant.ofEpochSecond(105), ID, TERMS));
+        var notFound = new Answer(404, Map.of(), MissingNode.getInstance());
+        promises.unexpected(notFound, ID);
+        promises.unexpected(notFound, "another");
+
+        assertThat(audit.differences(promises, true, failover("order", "nothing")))
+                .extracting(Difference::subject)
+                .containsExactly("another");
+    }
+
+    private static AllowedLoss failover(String service, String event) {
+        return new AllowedLoss(
+                List.of(new Failover(service, Instant.ofEpochSecond(100), Instant.ofEpochSecond(110), 1)),
+                new Published(List.of(new Published.Event(event, ID, "", "", "all", "", 300))));
     }
 
     private void place(String payer, int state) {
