@@ -2,7 +2,7 @@
 asyncapi: 3.0.0
 info:
   title: Paysaga
-  version: 0.1.0
+  version: 0.3.0
   description: >-
     The events of the payment saga. Every record's key is the order id (the parked event's, or
     merchantId/outTradeNo, where there is no order); its value is Avro in Confluent's wire format; its headers
@@ -339,7 +339,34 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/PaymentDeclined.avsc
+          {
+            "type" : "record",
+            "name" : "PaymentDeclined",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "No funds are held and none will be.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH or ORDER_CANCELED."
+            } ]
+          }
     PaymentVoided:
       name: PaymentVoided
       summary: 'Account holds nothing for the order.'
@@ -349,7 +376,34 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/PaymentVoided.avsc
+          {
+            "type" : "record",
+            "name" : "PaymentVoided",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "Account holds nothing for the order.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outcome",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "VOIDED: a hold was lifted. REFUSED_IN_ADVANCE: nothing had been held yet and nothing will be. NOTHING_TO_UNDO: nothing is held, because it was declined or voided before."
+            } ]
+          }
     RefundCompleted:
       name: RefundCompleted
       summary: 'The refund was paid, to the payer or by a person elsewhere. Order counts it, inventory restocks.'
@@ -359,7 +413,68 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/RefundCompleted.avsc
+          {
+            "type" : "record",
+            "name" : "RefundCompleted",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The refund was paid, to the payer or by a person elsewhere. Order counts it, inventory restocks.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What was paid back. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "restock",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RestockLine",
+                  "doc" : "Units of one product that a refund puts back on the shelf.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units that come back; at least 1."
+                  } ]
+                }
+              },
+              "doc" : "Units that go back on the shelf once the refund is completed; empty when goods do not come back."
+            } ]
+          }
     RefundFailed:
       name: RefundFailed
       summary: 'The refund was not paid and its money is with the merchant.'
@@ -369,7 +484,52 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/RefundFailed.avsc
+          {
+            "type" : "record",
+            "name" : "RefundFailed",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The refund was not paid and its money is with the merchant.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What was asked for. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "REFUND_EXCEEDS_CAPTURED or RETURNED_TO_MERCHANT."
+            } ]
+          }
     RefundSuspended:
       name: RefundSuspended
       summary: 'The refund could not be paid; its money is in suspense until a person decides.'
@@ -379,7 +539,52 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/RefundSuspended.avsc
+          {
+            "type" : "record",
+            "name" : "RefundSuspended",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The refund could not be paid; its money is in suspense until a person decides.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What is in suspense. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ACCOUNT_BLOCKED or ACCOUNT_CLOSED."
+            } ]
+          }
     PaymentAuthorized:
       name: PaymentAuthorized
       summary: 'The payer''s funds are held.'
@@ -389,7 +594,38 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/PaymentAuthorized.avsc
+          {
+            "type" : "record",
+            "name" : "PaymentAuthorized",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The payer's funds are held.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What is held. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            } ]
+          }
     PaymentCaptured:
       name: PaymentCaptured
       summary: 'The held funds are the merchant''s.'
@@ -399,7 +635,38 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/PaymentCaptured.avsc
+          {
+            "type" : "record",
+            "name" : "PaymentCaptured",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The held funds are the merchant's.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What was captured. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            } ]
+          }
     StockReleased:
       name: StockReleased
       summary: 'Inventory holds nothing for the order.'
@@ -409,7 +676,41 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/StockReleased.avsc
+          {
+            "type" : "record",
+            "name" : "StockReleased",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "Inventory holds nothing for the order.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outcome",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "RELEASED: units were given back. REFUSED_IN_ADVANCE: nothing had been reserved yet and nothing will be. NOTHING_TO_UNDO: nothing is reserved, because it was rejected or released before."
+            }, {
+              "name" : "answers",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ORDER_CANCELED or PAYMENT_DECLINED: the event this answers. The order counts only answers to its own OrderCanceled."
+            } ]
+          }
     StockRestocked:
       name: StockRestocked
       summary: 'Units of a completed refund are back on the shelf.'
@@ -419,7 +720,57 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/StockRestocked.avsc
+          {
+            "type" : "record",
+            "name" : "StockRestocked",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "Units of a completed refund are back on the shelf.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "restock",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RestockLine",
+                  "doc" : "Units of one product that a refund puts back on the shelf.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units that come back; at least 1."
+                  } ]
+                }
+              },
+              "doc" : "Units that go back on the shelf once the refund is completed; empty when goods do not come back."
+            } ]
+          }
     StockReserved:
       name: StockReserved
       summary: 'All lines of the order are reserved. Account holds the funds.'
@@ -429,7 +780,72 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/StockReserved.avsc
+          {
+            "type" : "record",
+            "name" : "StockReserved",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "All lines of the order are reserved. Account holds the funds.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "payerAccountId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The wallet to charge, as in OrderPlaced."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "Total to hold, as in OrderPlaced. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "lines",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "OrderLine",
+                  "doc" : "One product of an order.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units asked for; at least 1."
+                  }, {
+                    "name" : "unitPrice",
+                    "type" : "long",
+                    "doc" : "Price of one unit in minor units of the order's currency; at least 0."
+                  } ]
+                }
+              },
+              "doc" : "What was ordered, as in OrderPlaced: a SKU that is sold at several prices has several lines."
+            } ]
+          }
     StockRejected:
       name: StockRejected
       summary: 'Nothing was reserved.'
@@ -439,7 +855,42 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/StockRejected.avsc
+          {
+            "type" : "record",
+            "name" : "StockRejected",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "Nothing was reserved.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "OUT_OF_STOCK, UNKNOWN_SKU or ORDER_CANCELED."
+            }, {
+              "name" : "sku",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The first product that could not be served; null for ORDER_CANCELED.",
+              "default" : null
+            } ]
+          }
     StockCommitted:
       name: StockCommitted
       summary: 'The reserved units have left the shelf.'
@@ -449,7 +900,27 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/StockCommitted.avsc
+          {
+            "type" : "record",
+            "name" : "StockCommitted",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The reserved units have left the shelf.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            } ]
+          }
     ResolveWorkOrder:
       name: ResolveWorkOrder
       summary: 'A person''s decision about a work order.'
@@ -459,7 +930,77 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/ResolveWorkOrder.avsc
+          {
+            "type" : "record",
+            "name" : "ResolveWorkOrder",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A person's decision about a work order.",
+            "fields" : [ {
+              "name" : "workOrderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The work order."
+            }, {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "action",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "RETRY, PAY_OUT, RETURN, RESEND or WRITE_OFF."
+            }, {
+              "name" : "refundNo",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The refund in question; null when the work order is about no refund.",
+              "default" : null
+            }, {
+              "name" : "amount",
+              "type" : [ "null", "long" ],
+              "doc" : "The amount decided upon in minor units, checked against the work order; null when it moves no money.",
+              "default" : null
+            }, {
+              "name" : "actor",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "Who decided."
+            }, {
+              "name" : "note",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Why, in the person's own words.",
+              "default" : null
+            }, {
+              "name" : "account",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "With PAY_OUT: the account that the money goes to, or comes from, as merchantId/accountId; null for outside the ledger.",
+              "default" : null
+            } ]
+          }
     PostToSuspense:
       name: PostToSuspense
       summary: 'A person''s decision about a difference: what an account holds too much goes into its currency''s suspense account, what it lacks comes out of there.'
@@ -469,7 +1010,76 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/PostToSuspense.avsc
+          {
+            "type" : "record",
+            "name" : "PostToSuspense",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A person's decision about a difference: what an account holds too much goes into its currency's suspense account, what it lacks comes out of there.",
+            "fields" : [ {
+              "name" : "workOrderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The work order that is so resolved. Whatever is posted because of it is posted once."
+            }, {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "What the work order is about: an order, or an id derived from the name of an account or a currency. The Kafka key. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the account. Never empty."
+            }, {
+              "name" : "account",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The account, as merchantId/accountId; null for the one that side names.",
+              "default" : null
+            }, {
+              "name" : "side",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "PAYER or MERCHANT, of the order's payment; null when account is given.",
+              "default" : null
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code; must be the account's."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What the account holds too much, in minor units; negative for what it lacks. Never 0."
+            }, {
+              "name" : "actor",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "Who decided."
+            }, {
+              "name" : "note",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Why, in the person's own words.",
+              "default" : null
+            } ]
+          }
     WorkOrderOpened:
       name: WorkOrderOpened
       summary: 'A person must decide.'
@@ -479,7 +1089,61 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/WorkOrderOpened.avsc
+          {
+            "type" : "record",
+            "name" : "WorkOrderOpened",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A person must decide.",
+            "fields" : [ {
+              "name" : "workOrderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The work order."
+            }, {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "kind",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "What it is about, for example REFUND_SUSPENDED, CAPTURE_SUSPENDED, SAGA_STUCK, EVENT_PARKED or RECONCILIATION_DIFFERENCE."
+            }, {
+              "name" : "currency",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "ISO 4217 code; null when no money is in suspense for it.",
+              "default" : null
+            }, {
+              "name" : "amount",
+              "type" : [ "null", "long" ],
+              "doc" : "Money in suspense for it, in minor units, negative when it is missing there; null when none is.",
+              "default" : null
+            }, {
+              "name" : "detail",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "What happened and what can be done, in plain words."
+            } ]
+          }
     WorkOrderResolved:
       name: WorkOrderResolved
       summary: 'A work order was decided and the decision carried out.'
@@ -489,7 +1153,48 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/WorkOrderResolved.avsc
+          {
+            "type" : "record",
+            "name" : "WorkOrderResolved",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A work order was decided and the decision carried out.",
+            "fields" : [ {
+              "name" : "workOrderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The work order."
+            }, {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "action",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "As in ResolveWorkOrder."
+            }, {
+              "name" : "actor",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "Who decided."
+            } ]
+          }
     SagaStuck:
       name: SagaStuck
       summary: 'An order has been in an intermediate state for longer than its deadline.'
@@ -499,7 +1204,41 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/SagaStuck.avsc
+          {
+            "type" : "record",
+            "name" : "SagaStuck",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "An order has been in an intermediate state for longer than its deadline.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "state",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The state it is stuck in."
+            }, {
+              "name" : "since",
+              "type" : {
+                "type" : "long",
+                "logicalType" : "timestamp-millis"
+              },
+              "doc" : "When it entered that state, by the database's clock."
+            } ]
+          }
     EventParked:
       name: EventParked
       summary: 'An event could not be handled and was set aside, with everything behind it on its key.'
@@ -509,7 +1248,56 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/EventParked.avsc
+          {
+            "type" : "record",
+            "name" : "EventParked",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "An event could not be handled and was set aside, with everything behind it on its key.",
+            "fields" : [ {
+              "name" : "parkedEventId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The parked event's row."
+            }, {
+              "name" : "consumer",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The service that could not handle it."
+            }, {
+              "name" : "topic",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "Where it came from."
+            }, {
+              "name" : "key",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The record's key; empty when it had none."
+            }, {
+              "name" : "partition",
+              "type" : "int",
+              "doc" : "The record's partition."
+            }, {
+              "name" : "offset",
+              "type" : "long",
+              "doc" : "The record's offset."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "Why it could not be handled, in plain words."
+            } ]
+          }
     OrderCanceled:
       name: OrderCanceled
       summary: 'The order will not be completed. Inventory releases, account voids; both answer, whatever they had done.'
@@ -519,7 +1307,34 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderCanceled.avsc
+          {
+            "type" : "record",
+            "name" : "OrderCanceled",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The order will not be completed. Inventory releases, account voids; both answer, whatever they had done.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "As in OrderClosed."
+            } ]
+          }
     RefundRequested:
       name: RefundRequested
       summary: 'The merchant pays back all or part of a paid order.'
@@ -529,7 +1344,76 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/RefundRequested.avsc
+          {
+            "type" : "record",
+            "name" : "RefundRequested",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The merchant pays back all or part of a paid order.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What to pay back. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "reason",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's own words; shown, never interpreted.",
+              "default" : null
+            }, {
+              "name" : "restock",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RestockLine",
+                  "doc" : "Units of one product that a refund puts back on the shelf.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units that come back; at least 1."
+                  } ]
+                }
+              },
+              "doc" : "Units that go back on the shelf once the refund is completed; empty when goods do not come back."
+            } ]
+          }
     OrderRejected:
       name: OrderRejected
       summary: 'A requested order was refused before it existed: its content was invalid, or its number is taken by another order. Keyed by merchantId/outTradeNo, since there is no order.'
@@ -539,7 +1423,41 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderRejected.avsc
+          {
+            "type" : "record",
+            "name" : "OrderRejected",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A requested order was refused before it existed: its content was invalid, or its number is taken by another order. Keyed by merchantId/outTradeNo, since there is no order.",
+            "fields" : [ {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "INVALID_REQUEST or OUT_TRADE_NO_CONFLICT."
+            }, {
+              "name" : "detail",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "What was wrong, field by field, in plain words."
+            } ]
+          }
     OrderPlaced:
       name: OrderPlaced
       summary: 'An order exists. Inventory reserves its lines.'
@@ -549,7 +1467,79 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderPlaced.avsc
+          {
+            "type" : "record",
+            "name" : "OrderPlaced",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "An order exists. Inventory reserves its lines.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "payerAccountId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The wallet to charge, by the merchant's own name for it."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "Total of the lines. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "lines",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "OrderLine",
+                  "doc" : "One product of an order.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units asked for; at least 1."
+                  }, {
+                    "name" : "unitPrice",
+                    "type" : "long",
+                    "doc" : "Price of one unit in minor units of the order's currency; at least 0."
+                  } ]
+                }
+              },
+              "doc" : "What was ordered; never empty. One line for each product and price: a SKU that is sold at several prices has several lines."
+            } ]
+          }
     OrderConfirmed:
       name: OrderConfirmed
       summary: 'The pivot: the order will be completed and can no longer be canceled. Inventory commits, account captures.'
@@ -559,7 +1549,27 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderConfirmed.avsc
+          {
+            "type" : "record",
+            "name" : "OrderConfirmed",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The pivot: the order will be completed and can no longer be canceled. Inventory commits, account captures.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            } ]
+          }
     OrderPaid:
       name: OrderPaid
       summary: 'The money is captured and the stock committed.'
@@ -569,7 +1579,53 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderPaid.avsc
+          {
+            "type" : "record",
+            "name" : "OrderPaid",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The money is captured and the stock committed.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What was captured. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where this order's webhooks go instead of the merchant's endpoint; null for the endpoint.",
+              "default" : null
+            } ]
+          }
     OrderClosed:
       name: OrderClosed
       summary: 'A canceled order is settled: neither money nor stock is held for it any more.'
@@ -579,7 +1635,49 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderClosed.avsc
+          {
+            "type" : "record",
+            "name" : "OrderClosed",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A canceled order is settled: neither money nor stock is held for it any more.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT."
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where this order's webhooks go instead of the merchant's endpoint; null for the endpoint.",
+              "default" : null
+            } ]
+          }
     OrderRefunded:
       name: OrderRefunded
       summary: 'A refund reached the payer.'
@@ -589,7 +1687,64 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderRefunded.avsc
+          {
+            "type" : "record",
+            "name" : "OrderRefunded",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A refund reached the payer.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What this refund paid back. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "refundedAmount",
+              "type" : "long",
+              "doc" : "What all completed refunds of the order paid back so far, in minor units."
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where this order's webhooks go instead of the merchant's endpoint; null for the endpoint.",
+              "default" : null
+            } ]
+          }
     OrderRefundFailed:
       name: OrderRefundFailed
       summary: 'A refund was not paid; its money is with the merchant.'
@@ -599,7 +1754,67 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderRefundFailed.avsc
+          {
+            "type" : "record",
+            "name" : "OrderRefundFailed",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A refund was not paid; its money is with the merchant.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, and what the ledger derives the refund's identity from."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "What was asked to be refunded. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "reason",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "REFUND_EXCEEDS_CAPTURED or RETURNED_TO_MERCHANT."
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where this order's webhooks go instead of the merchant's endpoint; null for the endpoint.",
+              "default" : null
+            } ]
+          }
     OrderRequested:
       name: OrderRequested
       summary: 'Somebody wants an order placed; the same as POST /v1/orders. Published to order.requests by any system.'
@@ -609,7 +1824,81 @@ components:
       payload:
         schemaFormat: application/vnd.apache.avro;version=1.9.0
         schema:
-          $ref: ../shared-events/src/main/avro/OrderRequested.avsc
+          {
+            "type" : "record",
+            "name" : "OrderRequested",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "Somebody wants an order placed; the same as POST /v1/orders. Published to order.requests by any system.",
+            "fields" : [ {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "payerAccountId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The wallet to charge, by the merchant's own name for it."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : [ "null", "long" ],
+              "doc" : "The total in minor units; when given it must equal the total of the lines, otherwise the request is refused.",
+              "default" : null
+            }, {
+              "name" : "lines",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "OrderLine",
+                  "doc" : "One product of an order.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units asked for; at least 1."
+                  }, {
+                    "name" : "unitPrice",
+                    "type" : "long",
+                    "doc" : "Price of one unit in minor units of the order's currency; at least 0."
+                  } ]
+                }
+              },
+              "doc" : "What is wanted; at least one line. Lines of one SKU at one price are merged."
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where to send this order's webhooks instead of the merchant's registered endpoint.",
+              "default" : null
+            } ]
+          }
   schemas:
     Headers:
       type: object

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
+import org.apache.avro.SchemaFormatter;
 
 /**
  * Writes {@code docs/asyncapi.yaml}: topics and events as AsyncAPI 3.0.0, for code generators and catalogues. The consumers are taken from
@@ -28,20 +29,20 @@ public final class AsyncApiDocument {
 
     private AsyncApiDocument() {}
 
-    /** The document. */
-    public static String text() {
+    /** The document for a version of Paysaga. */
+    public static String text(String version) {
         var document = new AsyncApiDocument();
-        document.write();
+        document.write(version);
         return document.text.toString();
     }
 
-    private void write() {
+    private void write(String version) {
         text.append("""
             # Generated from the decisions of the services; a stale copy fails the build.
             asyncapi: 3.0.0
             info:
               title: Paysaga
-              version: 0.1.0
+              version: %s
               description: >-
                 The events of the payment saga. Every record's key is the order id (the parked event's, or
                 merchantId/outTradeNo, where there is no order); its value is Avro in Confluent's wire format; its headers
@@ -53,7 +54,7 @@ public final class AsyncApiDocument {
                 protocol: kafka
                 description: The embedded stack, and docker compose.
             channels:
-            """);
+            """.formatted(version));
         topics().forEach(this::channel);
         text.append("operations:\n");
         for (Participant service : SERVICES) {
@@ -184,8 +185,9 @@ public final class AsyncApiDocument {
                   payload:
                     schemaFormat: application/vnd.apache.avro;version=1.9.0
                     schema:
-                      $ref: ../shared-events/src/main/avro/%1$s.avsc
             """.formatted(event.getName(), quoted(event.getDoc())));
+        // The .avsc files refer to each other by name, which AsyncAPI tools cannot resolve. JSON is valid YAML.
+        text.append(SchemaFormatter.format("json/pretty", event).indent(10));
     }
 
     private static String quoted(String doc) {

@@ -5,27 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.testkit.GeneratedDocument;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.apache.avro.Schema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The document has the required parts of AsyncAPI 3.0.0, and all its references can be resolved. */
 class AsyncApiDocumentTest {
 
-    private static final Path COMMITTED = Path.of("..", "docs", "asyncapi.yaml");
+    private static final String TEXT = AsyncApiDocument.text(version());
 
-    private static final Map<String, Object> ROOT = new Yaml().load(AsyncApiDocument.text());
+    private static final Map<String, Object> ROOT = new Yaml().load(TEXT);
 
     @Test
     void the_document_is_current() {
-        GeneratedDocument.verify("docs/asyncapi.yaml", AsyncApiDocument.text());
+        GeneratedDocument.verify("docs/asyncapi.yaml", TEXT);
     }
 
     @Test
@@ -59,12 +62,20 @@ class AsyncApiDocumentTest {
         var references = new ArrayList<String>();
         collect(ROOT, references);
         assertThat(references).hasSizeGreaterThan(60).allSatisfy(reference -> {
-            if (reference.startsWith("#/")) {
-                assertThat(resolved(reference)).as(reference).isNotNull();
-            } else {
-                assertThat(COMMITTED.resolveSibling(reference)).as(reference).exists();
-            }
+            assertThat(reference).startsWith("#/");
+            assertThat(resolved(reference)).as(reference).isNotNull();
         });
+    }
+
+    @Test
+    void each_payload_is_a_complete_avro_schema() {
+        assertThat(PaymentSaga.topics().stream().flatMap(topic -> new PaymentSaga().schemasOf(topic).stream()))
+                .isNotEmpty()
+                .allSatisfy(event -> {
+                    Object payload = resolved("#/components/messages/" + event.getName() + "/payload/schema");
+                    assertThat(new Schema.Parser().parse(JsonMapper.shared().writeValueAsString(payload)))
+                            .isEqualTo(event);
+                });
     }
 
     @Test
@@ -90,6 +101,14 @@ class AsyncApiDocumentTest {
                 "order.requests", "ops.commands")); // other systems publish there; the service only creates the topics
 
         assertThat(sends(service)).containsExactlyElementsOf(produces);
+    }
+
+    private static String version() {
+        try {
+            return Files.readString(Path.of("..", "pom.xml")).split("</?revision>")[1];
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static TreeSet<Object> sends(String service) {
