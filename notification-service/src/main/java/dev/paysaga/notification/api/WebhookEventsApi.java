@@ -27,7 +27,7 @@ class WebhookEventsApi {
         return events;
     }
 
-    private static Event event(WebhookType type) {
+    static Event event(WebhookType type) {
         try (InputStream schema = new ClassPathResource("webhooks/" + type.published() + ".json").getInputStream()) {
             return new Event(type.published(), JsonMapper.shared().readValue(schema, Object.class));
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
@@ -20,6 +21,10 @@ final class ApiDocument {
             fields of a request are refused; responses can gain fields. Money is an integer of minor units. Distinguish \
             problems by their type, not by their text.""";
 
+    /** Extension members of the problems of the operators' API, which every service has. */
+    private static final Map<String, Class<?>> PROBLEM_MEMBERS = Map.of(
+            "parkedEventId", UUID.class, "handled", int.class, "workOrderId", UUID.class, "action", String.class);
+
     private ApiDocument() {}
 
     /**
@@ -27,7 +32,11 @@ final class ApiDocument {
      *
      * @param mountedAt prefix of the service's paths, such as its context path; can be empty
      */
-    static Map<String, Object> of(String service, String mountedAt, Map<RequestMappingInfo, HandlerMethod> handlers) {
+    static Map<String, Object> of(
+            String service,
+            String mountedAt,
+            Map<RequestMappingInfo, HandlerMethod> handlers,
+            List<ApiContribution> contributions) {
         var schemas = new Schemas();
         Map<String, Map<String, Map<String, Object>>> paths = new TreeMap<>();
         for (Operation operation : operations(handlers)) {
@@ -37,14 +46,18 @@ final class ApiDocument {
                             operation.describe(schemas),
                             SharedOperation::join);
         }
+        Map<String, Object> problem = problem(schemas, contributions);
         Map<String, Object> components = new TreeMap<>(schemas.components());
-        components.put("Problem", problem());
+        components.put("Problem", problem);
         Map<String, Object> document =
                 ordered("openapi", "3.1.1", "info", ordered("title", service, "version", "v1", "description", RULES));
-        if (!mountedAt.isEmpty()) {
-            document.put("servers", List.of(ordered("url", mountedAt)));
-        }
+        document.put("servers", List.of(ordered("url", mountedAt.isEmpty() ? "/" : mountedAt)));
         document.put("paths", paths);
+        Map<String, Object> webhooks = new TreeMap<>();
+        contributions.forEach(contribution -> webhooks.putAll(contribution.webhooks()));
+        if (!webhooks.isEmpty()) {
+            document.put("webhooks", webhooks);
+        }
         document.put(
                 "components",
                 ordered(
@@ -84,7 +97,7 @@ final class ApiDocument {
     }
 
     /** RFC 9457. */
-    private static Map<String, Object> problem() {
+    private static Map<String, Object> problem(Schemas schemas, List<ApiContribution> contributions) {
         Map<String, Object> error = ordered(
                 "type",
                 "object",
@@ -92,25 +105,29 @@ final class ApiDocument {
                 ordered("field", ordered("type", "string"), "message", ordered("type", "string")),
                 "required",
                 List.of("field", "message"));
+        Map<String, Object> properties = ordered(
+                "type",
+                ordered("type", "string", "format", "uri"),
+                "title",
+                ordered("type", "string"),
+                "status",
+                ordered("type", "integer", "format", "int32"),
+                "detail",
+                ordered("type", "string"),
+                "instance",
+                ordered("type", "string", "format", "uri"),
+                "errors",
+                ordered("type", "array", "items", error));
+        Map<String, Class<?>> members = new TreeMap<>(PROBLEM_MEMBERS);
+        contributions.forEach(contribution -> members.putAll(contribution.problemMembers()));
+        members.forEach((name, type) -> properties.put(name, schemas.response(type)));
         return ordered(
                 "type",
                 "object",
                 "description",
                 "RFC 9457. Some types have members of their own.",
                 "properties",
-                ordered(
-                        "type",
-                        ordered("type", "string", "format", "uri"),
-                        "title",
-                        ordered("type", "string"),
-                        "status",
-                        ordered("type", "integer", "format", "int32"),
-                        "detail",
-                        ordered("type", "string"),
-                        "instance",
-                        ordered("type", "string", "format", "uri"),
-                        "errors",
-                        ordered("type", "array", "items", error)),
+                properties,
                 "required",
                 List.of("detail", "status", "title", "type"));
     }

@@ -16,12 +16,18 @@ final class ApiDocumentEndpoint {
     private final String service;
     private final String mountedAt;
     private final ObjectProvider<RequestMappingHandlerMapping> mappings;
+    private final ObjectProvider<ApiContribution> contributions;
     private volatile byte @Nullable [] document;
 
-    ApiDocumentEndpoint(String service, String mountedAt, ObjectProvider<RequestMappingHandlerMapping> mappings) {
+    ApiDocumentEndpoint(
+            String service,
+            String mountedAt,
+            ObjectProvider<RequestMappingHandlerMapping> mappings,
+            ObjectProvider<ApiContribution> contributions) {
         this.service = service;
         this.mountedAt = mountedAt;
         this.mappings = mappings;
+        this.contributions = contributions;
     }
 
     @GetMapping(path = "/v3/api-docs", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -33,7 +39,10 @@ final class ApiDocumentEndpoint {
                     .enable(SerializationFeature.INDENT_OUTPUT)
                     .build()
                     .writeValueAsBytes(ApiDocument.of(
-                            service, mountedAt, mappings.getObject().getHandlerMethods()));
+                            service,
+                            mountedAt,
+                            mappings.getObject().getHandlerMethods(),
+                            contributions.orderedStream().toList()));
             document = known;
         }
         return known;

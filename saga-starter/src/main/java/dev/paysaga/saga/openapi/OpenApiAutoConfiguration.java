@@ -23,7 +23,9 @@ public class OpenApiAutoConfiguration {
             @Value("${spring.application.name:service}") String service,
             @Value("${server.servlet.context-path:}") String contextPath,
             @Value("${spring.mvc.servlet.path:}") String servletPath,
-            @Qualifier("requestMappingHandlerMapping") ObjectProvider<RequestMappingHandlerMapping> mappings) {
-        return new ApiDocumentEndpoint(service, (contextPath + servletPath).replaceAll("/+$", ""), mappings);
+            @Qualifier("requestMappingHandlerMapping") ObjectProvider<RequestMappingHandlerMapping> mappings,
+            ObjectProvider<ApiContribution> contributions) {
+        return new ApiDocumentEndpoint(
+                service, (contextPath + servletPath).replaceAll("/+$", ""), mappings, contributions);
     }
 }

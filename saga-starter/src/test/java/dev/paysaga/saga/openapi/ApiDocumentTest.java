@@ -18,8 +18,10 @@ final class ApiDocumentTest {
 
     @Test
     void the_prefix_of_a_mounted_service_is_named() {
-        assertThat(ApiDocument.of("till", "/shop", Map.of())).containsEntry("servers", List.of(Map.of("url", "/shop")));
-        assertThat(ApiDocument.of("till", "", Map.of())).doesNotContainKey("servers");
+        assertThat(ApiDocument.of("till", "/shop", Map.of(), List.of()))
+                .containsEntry("servers", List.of(Map.of("url", "/shop")));
+        assertThat(ApiDocument.of("till", "", Map.of(), List.of()))
+                .containsEntry("servers", List.of(Map.of("url", "/")));
     }
 
     @Test
@@ -29,7 +31,7 @@ final class ApiDocumentTest {
         handlers.put(get("!name"), new HandlerMethod(new Things(), "list", String.class));
 
         JsonNode operation = JsonMapper.shared()
-                .valueToTree(ApiDocument.of("till", "", handlers))
+                .valueToTree(ApiDocument.of("till", "", handlers, List.of()))
                 .at("/paths/~1v1~1things/get");
 
         assertThat(operation.path("parameters").findValuesAsString("name")).containsExactly("colour", "name");

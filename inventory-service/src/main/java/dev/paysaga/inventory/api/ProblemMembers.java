@@ -1,0 +1,15 @@
+package dev.paysaga.inventory.api;
+
+import dev.paysaga.saga.openapi.ApiContribution;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** The extension members of this service's problems, for its OpenAPI document. */
+@Component
+final class ProblemMembers implements ApiContribution {
+
+    @Override
+    public Map<String, Class<?>> problemMembers() {
+        return Map.of("receiptNo", String.class, "adjustmentNo", String.class, "available", long.class);
+    }
+}
