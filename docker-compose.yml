@@ -248,7 +248,7 @@ services:
 
   order:
     <<: *service
-    image: paysaga/order:0.1.0
+    image: paysaga/order:0.3.0
     build: { context: ., args: { SERVICE: order } }
     networks: [bus, order-data]
     ports:
@@ -267,7 +267,7 @@ services:
 
   inventory:
     <<: *service
-    image: paysaga/inventory:0.1.0
+    image: paysaga/inventory:0.3.0
     build: { context: ., args: { SERVICE: inventory } }
     networks: [bus, inventory-data]
     ports:
@@ -286,7 +286,7 @@ services:
 
   account:
     <<: *service
-    image: paysaga/account:0.1.0
+    image: paysaga/account:0.3.0
     build: { context: ., args: { SERVICE: account } }
     networks: [bus, account-data]
     ports:
@@ -305,7 +305,7 @@ services:
 
   notification:
     <<: *service
-    image: paysaga/notification:0.1.0
+    image: paysaga/notification:0.3.0
     build: { context: ., args: { SERVICE: notification } }
     networks: [bus, notification-data]
     ports:
@@ -328,7 +328,7 @@ services:
   # Takes no part in any saga: it reads what is published and what the services state, and compares.
   console:
     <<: *service
-    image: paysaga/console:0.1.0
+    image: paysaga/console:0.3.0
     build: { context: ., args: { SERVICE: console } }
     networks: [bus, console-data]
     ports:

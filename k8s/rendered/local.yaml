@@ -476,7 +476,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-2kdt62ftmk
-        image: paysaga/account:0.1.0
+        image: paysaga/account:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -621,7 +621,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-2kdt62ftmk
-        image: paysaga/console:0.1.0
+        image: paysaga/console:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -775,7 +775,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-2kdt62ftmk
-        image: paysaga/inventory:0.1.0
+        image: paysaga/inventory:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -921,7 +921,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-2kdt62ftmk
-        image: paysaga/notification:0.1.0
+        image: paysaga/notification:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -1070,7 +1070,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-2kdt62ftmk
-        image: paysaga/order:0.1.0
+        image: paysaga/order:0.3.0
         lifecycle:
           preStop:
             sleep:

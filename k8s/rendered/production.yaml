@@ -307,7 +307,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-k8525tff9g
-        image: paysaga/account:0.1.0
+        image: paysaga/account:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -453,7 +453,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-k8525tff9g
-        image: paysaga/console:0.1.0
+        image: paysaga/console:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -604,7 +604,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-k8525tff9g
-        image: paysaga/inventory:0.1.0
+        image: paysaga/inventory:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -750,7 +750,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-k8525tff9g
-        image: paysaga/notification:0.1.0
+        image: paysaga/notification:0.3.0
         lifecycle:
           preStop:
             sleep:
@@ -899,7 +899,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-k8525tff9g
-        image: paysaga/order:0.1.0
+        image: paysaga/order:0.3.0
         lifecycle:
           preStop:
             sleep:

@@ -17,6 +17,11 @@ public final class Repository {
 
     private Repository() {}
 
+    /** The version of this build: the property {@code revision} of the root POM. */
+    public static String version() throws IOException {
+        return Files.readString(ROOT.resolve("pom.xml")).split("</?revision>")[1];
+    }
+
     /** Copies all sources. A build in the checkout itself would replace classes that this build's tests have yet to load. */
     static void copySources(Path folder) throws IOException {
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
