@@ -259,6 +259,7 @@ services:
       SPRING_DATASOURCE_URL: jdbc:postgresql://order-db:5432/paysaga_order
       SPRING_DATASOURCE_USERNAME: order_app
       SAGA_RELAY_USERNAME: order_relay
+      PAYSAGA_WEBHOOKS_ALLOW: ${PAYSAGA_WEBHOOKS_ALLOW:-}
     volumes: ["order-secrets:/run/secrets/paysaga:ro"]
     depends_on:
       order-db: { condition: service_healthy }

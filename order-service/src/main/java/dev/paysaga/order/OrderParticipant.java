@@ -7,6 +7,7 @@ import static dev.paysaga.events.Topics.INVENTORY_EVENTS;
 import static dev.paysaga.events.Topics.OPS_COMMANDS;
 import static dev.paysaga.events.Topics.ORDER_REQUESTS;
 
+import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.PaymentAuthorized;
 import dev.paysaga.events.PaymentCaptured;
@@ -57,6 +58,7 @@ final class OrderParticipant implements Participant<LockedOrders> {
     /** The topics contain other events as well, such as StockRestocked, which orders ignore. */
     private static final Set<Class<? extends SpecificRecord>> HANDLED_EVENTS = Set.of(
             OrderRequested.class,
+            OrderRejected.class,
             StockReserved.class,
             StockRejected.class,
             StockCommitted.class,
@@ -72,10 +74,12 @@ final class OrderParticipant implements Participant<LockedOrders> {
 
     private final OrderStore store;
     private final OrderWriter writer;
+    private final OrderValidator validator;
 
-    OrderParticipant(OrderStore store, OrderWriter writer) {
+    OrderParticipant(OrderStore store, OrderWriter writer, OrderValidator validator) {
         this.store = store;
         this.writer = writer;
+        this.validator = validator;
     }
 
     @Override
@@ -97,30 +101,31 @@ final class OrderParticipant implements Participant<LockedOrders> {
 
     @Override
     public LockedOrders load(Collection<ReceivedEvent> events) {
-        var wanted = Wanted.by(events);
+        var wanted = Wanted.by(events, validator);
         return store.lock(wanted.orders(), wanted.numbers(), wanted.workOrders());
     }
 
     @Override
     public Supplier<LockedOrders> load(Collection<ReceivedEvent> events, RoundTrip trip) {
-        var wanted = Wanted.by(events);
+        var wanted = Wanted.by(events, validator);
         return store.lock(wanted.orders(), wanted.numbers(), wanted.workOrders(), trip);
     }
 
     /** What some events may change. */
     private record Wanted(List<UUID> orders, List<OrderNumber> numbers, List<UUID> workOrders) {
 
-        static Wanted by(Collection<ReceivedEvent> events) {
+        static Wanted by(Collection<ReceivedEvent> events, OrderValidator validator) {
             var orders = new ArrayList<UUID>();
             var numbers = new ArrayList<OrderNumber>();
             var workOrders = new ArrayList<UUID>();
             for (ReceivedEvent event : events) {
                 switch (event.body()) {
                     case OrderRequested e -> {
-                        if (OrderRequest.of(e).validate(e.getMerchantId()) instanceof Valid<Terms>(Terms terms)) {
+                        if (validator.validate(e) instanceof Valid<Terms>(Terms terms)) {
                             numbers.add(terms.number());
                         }
                     }
+                    case OrderRejected e -> {}
                     case ResolveWorkOrder e -> {
                         orders.add(e.getOrderId());
                         workOrders.add(e.getWorkOrderId());
@@ -136,6 +141,8 @@ final class OrderParticipant implements Participant<LockedOrders> {
     public List<SpecificRecord> react(ReceivedEvent event, LockedOrders orders) {
         return switch (event.body()) {
             case OrderRequested requested -> request(requested, event.cause(), orders);
+            // From JsonOrders: invalid JSON may not fit into an OrderRequested.
+            case OrderRejected rejected -> List.of(rejected);
             case ResolveWorkOrder command -> resolve(event, command, orders);
             default -> {
                 Order now = order(event.body(), orders);
@@ -157,8 +164,8 @@ final class OrderParticipant implements Participant<LockedOrders> {
     }
 
     /** Returns only rejections. OrderPlaced is published when the new order is written. */
-    private static List<SpecificRecord> request(OrderRequested requested, Cause cause, LockedOrders orders) {
-        return switch (OrderRequest.of(requested).validate(requested.getMerchantId())) {
+    private List<SpecificRecord> request(OrderRequested requested, Cause cause, LockedOrders orders) {
+        return switch (validator.validate(requested)) {
             case Invalid<Terms> invalid -> List.of(OrderRequest.reject(requested, invalid.violations()));
             case Valid<Terms>(Terms terms) -> {
                 var taken = orders.find(terms.number());

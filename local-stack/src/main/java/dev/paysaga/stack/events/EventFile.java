@@ -86,6 +86,9 @@ public final class EventFile {
         if (message.contains("(','")) {
             return "a comma between objects is only right inside a list, [ ... ]";
         }
+        if (message.matches("Unexpected character \\('\\d'.*to start field name")) {
+            return "a number has a comma. " + JsonEvents.MINOR_UNITS;
+        }
         if (message.contains("code 8220") || message.contains("code 8221") || message.contains("code 8222")) {
             return "it has typographic quotation marks; write \" instead";
         }
@@ -96,7 +99,7 @@ public final class EventFile {
     }
 
     /** Finds the encoding by the byte-order mark; without one, by the zero bytes of UTF-16 in the first characters of JSON. */
-    private static String decode(byte[] bytes) {
+    static String decode(byte[] bytes) {
         Charset charset = StandardCharsets.UTF_8;
         if (bytes.length >= 2) {
             int first = bytes[0] & 0xFF;

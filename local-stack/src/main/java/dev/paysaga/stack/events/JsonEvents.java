@@ -1,10 +1,13 @@
 package dev.paysaga.stack.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -41,10 +44,13 @@ public final class JsonEvents {
 
     private static final int LONGEST_QUOTE = 200;
 
+    static final String MINOR_UNITS = "Amounts are in minor units, without decimals: 300 for 3.00 EUR";
+
     static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            // Accepts whole numbers such as 300.0. A double would round large ones.
+            // Messages quote a number such as 3.00 as it was written.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
     private final EventCatalog catalog;
@@ -165,14 +171,15 @@ public final class JsonEvents {
             }
             case STRING -> {
                 expect(value.isTextual(), "a text", value, path);
+                expect(UTF_8.newEncoder().canEncode(value.asText()), "a text without unpaired surrogates", value, path);
                 yield text(schema, value.asText(), path);
             }
             case LONG -> {
-                expect(value.canConvertToExactIntegral() && value.canConvertToLong(), "a whole number", value, path);
+                expectWhole(value.canConvertToLong(), value, path);
                 yield value.longValue();
             }
             case INT -> {
-                expect(value.canConvertToExactIntegral() && value.canConvertToInt(), "a whole number", value, path);
+                expectWhole(value.canConvertToInt(), value, path);
                 yield value.intValue();
             }
             case BOOLEAN -> {
@@ -192,6 +199,15 @@ public final class JsonEvents {
                 yield bytes(schema, value.asText(), path);
             }
         };
+    }
+
+    /** As over HTTP, 3.00 is refused: it may mean 3 or 300 minor units. */
+    private static void expectWhole(boolean inRange, JsonNode found, String path) {
+        if (found.isFloatingPointNumber()) {
+            throw new WrongEvent(
+                    "field " + path + ": expected a whole number, found " + shortened(found) + ". " + MINOR_UNITS);
+        }
+        expect(found.isIntegralNumber() && inRange, "a whole number", found, path);
     }
 
     private static void expect(boolean met, String expected, JsonNode found, String path) {

@@ -1,5 +1,7 @@
 package dev.paysaga.stack.events;
 
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.Topics;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.UndecodableEvent;
@@ -26,6 +28,7 @@ public final class Tail implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
+    private final JsonEvents json = new JsonEvents(new PaymentSaga());
     private final ConfluentWire wire;
     private final KafkaConsumer<byte[], byte[]> consumer;
 
@@ -121,8 +124,8 @@ public final class Tail implements AutoCloseable {
         SpecificRecord event = null;
         String problem = null;
         try {
-            event = wire.decode(record.value());
-        } catch (UndecodableEvent e) {
+            event = decode(record.topic(), record.value());
+        } catch (UndecodableEvent | WrongEvent e) {
             problem = e.getMessage();
         }
         String type = header(record, CloudEventHeaders.TYPE);
@@ -143,6 +146,13 @@ public final class Tail implements AutoCloseable {
                 problem);
     }
 
+    private SpecificRecord decode(String topic, byte @Nullable [] value) {
+        if (topic.equals(Topics.ORDER_REQUESTS) && value != null && value.length > 0 && value[0] != 0) {
+            return json.read(topic, EventFile.decode(value));
+        }
+        return wire.decode(value);
+    }
+
     private static Instant time(ConsumerRecord<byte[], byte[]> record) {
         String time = header(record, CloudEventHeaders.TIME);
         try {
@@ -154,7 +164,7 @@ public final class Tail implements AutoCloseable {
 
     private static @Nullable String header(ConsumerRecord<byte[], byte[]> record, String name) {
         Header header = record.headers().lastHeader(name);
-        return header == null ? null : new String(header.value(), StandardCharsets.UTF_8);
+        return header == null || header.value() == null ? null : new String(header.value(), StandardCharsets.UTF_8);
     }
 
     @Override

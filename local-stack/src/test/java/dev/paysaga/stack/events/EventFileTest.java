@@ -62,8 +62,8 @@ class EventFileTest {
     }
 
     @Test
-    void objects_can_be_indented_and_whole_numbers_can_have_decimals() throws IOException {
-        String indented = FIRST.replace(",", ",\n    ").replace("300", "300.0").replace("{", "{\n    ");
+    void objects_can_be_indented() throws IOException {
+        String indented = FIRST.replace(",", ",\n    ").replace("{", "{\n    ");
 
         assertThat(read(indented + "\n" + SECOND, StandardCharsets.UTF_8)).containsExactly("K-1 Müsli", "K-2 tea");
     }
@@ -81,6 +81,14 @@ class EventFileTest {
                 arguments(
                         "merchantId,outTradeNo\nshop,K-1",
                         "line 1: this is not JSON: expected an object in braces. A table (CSV)"),
+                arguments(
+                        FIRST.replace("300", "3.00"),
+                        "line 1: field lines[0].unitPrice: expected a whole number, found 3.00. Amounts are in minor units"),
+                arguments(FIRST.replace("300", "3e2"), "line 1: field lines[0].unitPrice: expected a whole number"),
+                arguments(FIRST.replace("300", "3,00"), "line 1: this is not JSON: a number has a comma"),
+                arguments(
+                        FIRST.replace("K-1", "K\\ud800"),
+                        "line 1: field outTradeNo: expected a text without unpaired surrogates"),
                 arguments("{\"a\":1}\n{\"a\":2}", "line 1: field a is unknown"),
                 arguments("{“merchantId”:\"shop\"}", "line 1: this is not JSON: it has typographic quotation marks"),
                 arguments("\n\n[\"K-1\"]", "line 3: an event is a JSON object"),

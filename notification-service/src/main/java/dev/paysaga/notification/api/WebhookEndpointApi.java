@@ -1,5 +1,6 @@
 package dev.paysaga.notification.api;
 
+import dev.paysaga.events.WebhookAddress;
 import dev.paysaga.notification.DeliveryService;
 import dev.paysaga.notification.DeliveryService.Recovery;
 import dev.paysaga.notification.EndpointService;
@@ -7,7 +8,6 @@ import dev.paysaga.notification.EndpointService.Settings;
 import dev.paysaga.notification.EndpointService.Stored;
 import dev.paysaga.notification.WebhookProperties;
 import dev.paysaga.notification.client.WebhookResponse;
-import dev.paysaga.notification.domain.WebhookAddress;
 import dev.paysaga.notification.domain.WebhookType;
 import dev.paysaga.notification.store.Endpoint;
 import dev.paysaga.saga.openapi.ApiOperation;
@@ -238,7 +238,7 @@ class WebhookEndpointApi {
                 throw new InvalidRequest(errors);
             }
             return new Settings(
-                    Objects.requireNonNull(url),
+                    WebhookAddress.parse(Objects.requireNonNull(url), insecure).toString(),
                     types.stream().map(Objects::requireNonNull).distinct().collect(Collectors.toList()),
                     rate);
         }

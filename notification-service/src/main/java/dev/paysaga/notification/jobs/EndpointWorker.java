@@ -1,5 +1,6 @@
 package dev.paysaga.notification.jobs;
 
+import dev.paysaga.events.WebhookAddress;
 import dev.paysaga.notification.client.WebhookRequest;
 import dev.paysaga.notification.client.WebhookResponse;
 import dev.paysaga.notification.domain.AttemptResult;
@@ -7,7 +8,6 @@ import dev.paysaga.notification.domain.AttemptResult.Outcome;
 import dev.paysaga.notification.domain.DeliveryStatus;
 import dev.paysaga.notification.domain.EndpointHealth;
 import dev.paysaga.notification.domain.RetrySchedule;
-import dev.paysaga.notification.domain.WebhookAddress;
 import dev.paysaga.notification.jobs.ResultWriter.Completed;
 import dev.paysaga.notification.store.SenderStore;
 import dev.paysaga.notification.store.SenderStore.DueDelivery;
@@ -15,7 +15,6 @@ import dev.paysaga.notification.store.SenderStore.Health;
 import dev.paysaga.notification.store.SenderStore.LeasedEndpoint;
 import dev.paysaga.notification.store.SenderStore.Result;
 import dev.paysaga.notification.store.SenderStore.Target;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -268,7 +267,11 @@ final class EndpointWorker implements Runnable {
                 .map(refusal -> new WebhookResponse(null, null, "the URL " + refusal, true, null, 0))
                 .orElseGet(() -> transport
                         .sending()
-                        .send(new WebhookRequest(URI.create(url), delivery.notificationId(), body, target.secrets())));
+                        .send(new WebhookRequest(
+                                WebhookAddress.parse(url, transport.insecure()),
+                                delivery.notificationId(),
+                                body,
+                                target.secrets())));
     }
 
     private Completed completed(DueDelivery delivery, Instant begin, WebhookResponse response) {

@@ -2,6 +2,7 @@ package dev.paysaga.order.api;
 
 import dev.paysaga.order.OrderService;
 import dev.paysaga.order.OrderService.Placement;
+import dev.paysaga.order.OrderValidator;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Terms;
@@ -39,10 +40,12 @@ class OrderApi {
 
     private final OrderService service;
     private final OrderQueries queries;
+    private final OrderValidator validator;
 
-    OrderApi(OrderService service, OrderQueries queries) {
+    OrderApi(OrderService service, OrderQueries queries, OrderValidator validator) {
         this.service = service;
         this.queries = queries;
+        this.validator = validator;
     }
 
     @PostMapping
@@ -55,7 +58,7 @@ class OrderApi {
             headers =
                     "Prefer: wait=N waits up to N seconds, at most 30, for the outcome and answers it: 201, 402 or 409")
     ResponseEntity<OrderView> place(@RequestBody OrderRequest request, Caller caller) {
-        Terms terms = OrderProblems.requireValid(request.validate(caller.merchant()));
+        Terms terms = OrderProblems.requireValid(validator.validate(request, caller.merchant()));
         Placement placement = service.place(terms, caller.actor());
         return switch (placement.outcome()) {
             case Outcome.Accepted(var decision)

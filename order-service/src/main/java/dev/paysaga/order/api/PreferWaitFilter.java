@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,7 +122,9 @@ final class PreferWaitFilter extends OncePerRequestFilter {
     }
 
     private static Problem problem(OrderView order, String reason) {
-        String detail = Objects.requireNonNull(order.detail());
+        String detail = Objects.requireNonNull(order.detail()) + " This is the final outcome of order "
+                + order.outTradeNo() + ", placed at " + order.createdAt().truncatedTo(ChronoUnit.SECONDS)
+                + ". To try again, use a new outTradeNo.";
         Problem problem = switch (reason) {
             case "OUT_OF_STOCK", "UNKNOWN_SKU" -> Problem.of(HttpStatus.CONFLICT, "out-of-stock", detail);
             case "INSUFFICIENT_FUNDS",

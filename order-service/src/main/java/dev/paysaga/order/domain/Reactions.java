@@ -110,12 +110,14 @@ public final class Reactions {
 
     /** Places an order whose number its merchant has used before: a repetition, or refused. */
     public static Outcome placeAgain(Terms terms, Order now) {
+        String advice = now.status() == OrderStatus.CANCELING || now.status() == OrderStatus.CANCELED
+                ? ", which was canceled. To try again, use a new outTradeNo."
+                : ", whose content differs. Use another outTradeNo for another order.";
         return now.terms().sameAs(terms)
                 ? new Outcome.Repeated(now)
                 : new Outcome.Refused(
                         Refusal.OUT_TRADE_NO_CONFLICT,
-                        "Order number " + terms.outTradeNo() + " is taken by order " + now.orderId()
-                                + ", whose content differs. Use another outTradeNo for another order.");
+                        "Order number " + terms.outTradeNo() + " is taken by order " + now.orderId() + advice);
     }
 
     /** The answer to an OrderRequested that was refused. */

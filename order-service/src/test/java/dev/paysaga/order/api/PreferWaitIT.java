@@ -59,7 +59,12 @@ class PreferWaitIT extends OrderTestBase {
         var answer = waiting("T-1");
 
         assertThat(problem(answer)).isEqualTo(problem);
-        assertThat(json(answer).get("detail").asString()).isEqualTo(detail);
+        assertThat(json(answer).get("detail").asString())
+                .startsWith(detail)
+                .contains("final outcome of order T-1")
+                .endsWith("use a new outTradeNo.");
+        assertThat(post("/v1/orders", TWO_TEAS.replace("wallet-1", "wallet-2")).body())
+                .contains("which was canceled", "use a new outTradeNo");
         assertThat(json(get("/v1/orders/" + id)).get("detail").asString())
                 .isEqualTo(detail.replace("The payment was declined. ", ""));
         assertThat(store.lock(id).find(id).orElseThrow().shortSku())

@@ -97,6 +97,7 @@ public final class InboxAutoConfiguration {
                 Participant<?> participant,
                 EventCatalog catalog,
                 ConfluentWire wire,
+                ObjectProvider<PlainRecordDecoder> plainRecords,
                 JdbcOperations jdbc,
                 PlatformTransactionManager transactions,
                 ParkingLot parkingLot,
@@ -105,7 +106,7 @@ public final class InboxAutoConfiguration {
             return new InboxProcessor(
                     properties.serviceName(),
                     participant,
-                    new RecordReader(properties.serviceName(), wire, catalog),
+                    new RecordReader(properties.serviceName(), wire, catalog, plainRecords.getIfAvailable()),
                     jdbc,
                     new TransactionTemplate(RoundTripTransactions.like(transactions)),
                     parkingLot,

@@ -38,12 +38,14 @@ final class RecordReader {
     private final String consumer;
     private final ConfluentWire wire;
     private final EventCatalog catalog;
+    private final @Nullable PlainRecordDecoder plain;
     private final Map<String, Set<String>> typesByTopic = new ConcurrentHashMap<>();
 
-    RecordReader(String consumer, ConfluentWire wire, EventCatalog catalog) {
+    RecordReader(String consumer, ConfluentWire wire, EventCatalog catalog, @Nullable PlainRecordDecoder plain) {
         this.consumer = consumer;
         this.wire = wire;
         this.catalog = catalog;
+        this.plain = plain;
     }
 
     /** @throws RegistryUnavailable if the schema is needed and the registry does not answer */
@@ -98,16 +100,15 @@ final class RecordReader {
         String traceparent = trace != null && TRACEPARENT.matcher(trace).matches() ? trace : null;
         SpecificRecord body;
         try {
-            body = wire.decode(payload);
-            requireTopicOf(topic, body.getSchema());
-        } catch (UndecodableEvent | WrongTopic e) {
+            body = decode(topic, key, payload);
+        } catch (UndecodableEvent | WrongTopic | InvalidPlainRecord e) {
             return new InboxRecord(
                     Identity.of(null, placeId),
                     parkedId,
                     topic,
                     partition,
                     offset,
-                    key,
+                    e instanceof InvalidPlainRecord ? "" : key,
                     headers,
                     payload,
                     null,
@@ -136,6 +137,23 @@ final class RecordReader {
                 source,
                 Identity.uuid(header.apply(CloudEventHeaders.CAUSATION_ID)),
                 instant(header.apply(CloudEventHeaders.TIME)));
+    }
+
+    private SpecificRecord decode(String topic, String key, byte @Nullable [] payload) {
+        if (plain != null
+                && payload != null
+                && payload.length > 0
+                && payload[0] != 0
+                && plain.topics().contains(topic)) {
+            try {
+                return plain.decode(topic, payload);
+            } catch (IllegalArgumentException e) {
+                throw new InvalidPlainRecord(e.getMessage() + (key.isEmpty() ? "" : " (key " + key + ")"));
+            }
+        }
+        SpecificRecord body = wire.decode(payload);
+        requireTopicOf(topic, body.getSchema());
+        return body;
     }
 
     /** CloudEvents times are in RFC 3339. Null if there is none or it is malformed. */
@@ -168,6 +186,15 @@ final class RecordReader {
             headers.put(StorableText.of(header.key()), StorableText.lossless(header.value()));
         }
         return headers;
+    }
+
+    /** It is parked without its key, so that the corrected record does not wait behind it. */
+    private static final class InvalidPlainRecord extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        InvalidPlainRecord(String message) {
+            super(message, null, false, false);
+        }
     }
 
     /** An event of a type that its topic does not have. */

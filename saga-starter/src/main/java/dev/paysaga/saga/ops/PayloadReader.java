@@ -13,11 +13,18 @@ import java.util.Map;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.IndexedRecord;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Shows the payload of a record: the event as JSON, or its first bytes if it cannot be decoded. */
 final class PayloadReader {
 
     private static final int SHOWN_BYTES = 1024;
+
+    private static final ObjectReader PLAIN =
+            JsonMapper.shared().readerForMapOf(Object.class).with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final ConfluentWire wire;
 
@@ -41,10 +48,23 @@ final class PayloadReader {
         try {
             return new Payload(json(wire.decode(payload)), null, null);
         } catch (UndecodableEvent | RegistryUnavailable e) {
+            Map<String, Object> plain = plainJson(payload);
+            if (plain != null) {
+                return new Payload(plain, null, null);
+            }
             String bytes = payload == null
                     ? null
                     : Base64.getEncoder().encodeToString(Arrays.copyOf(payload, Math.min(payload.length, SHOWN_BYTES)));
             return new Payload(null, bytes, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Null unless the payload is a JSON object. */
+    private static @Nullable Map<String, Object> plainJson(byte @Nullable [] payload) {
+        try {
+            return payload == null ? null : PLAIN.readValue(payload);
+        } catch (JacksonException malformed) {
+            return null;
         }
     }
 

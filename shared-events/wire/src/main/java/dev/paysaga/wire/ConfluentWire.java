@@ -108,7 +108,8 @@ public final class ConfluentWire {
                     + PREFIX_LENGTH + " bytes of magic byte and schema id");
         }
         if (value[0] != MAGIC) {
-            throw new UndecodableEvent("an event starts with the byte 0, this record with " + value[0]);
+            throw new UndecodableEvent("an event starts with the byte 0, this record with " + value[0]
+                    + (value[0] == '{' ? ": it is JSON, not Avro" : ""));
         }
         return reader(ByteBuffer.wrap(value).getInt(1)).read(value);
     }

@@ -99,6 +99,8 @@ final class ServiceProcess implements StackProcess {
             environment.put(
                     "PAYSAGA_WEBHOOKS_KEY_FILE",
                     secrets.webhookKeys().toAbsolutePath().toString());
+        }
+        if (service.equals("notification") || service.equals("order")) {
             // Merchants on this machine only: see HooksCommand.
             environment.put("PAYSAGA_WEBHOOKS_ALLOW", "127.0.0.0/8");
         }

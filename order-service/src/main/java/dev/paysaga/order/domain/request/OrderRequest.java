@@ -34,7 +34,10 @@ public record OrderRequest(
         @Nullable String currency,
         @Nullable Long amount,
         @Nullable List<@Nullable Line> lines,
-        @Nullable String notifyUrl) {
+
+        @Text(description = "Replaces the URL of the webhook endpoint named default; ignored without that endpoint")
+        @Nullable
+        String notifyUrl) {
 
     private static final int MOST_LINES = 100;
 
@@ -67,11 +70,21 @@ public record OrderRequest(
 
     /** The answer to an invalid OrderRequested. It repeats the number, which may have any length, as the key of its record. */
     public static OrderRejected reject(OrderRequested requested, List<Violation> violations) {
+        return reject(requested.getMerchantId(), requested.getOutTradeNo(), violations);
+    }
+
+    /** The same for a request of which only these two fields could be read. */
+    public static OrderRejected reject(String merchantId, String outTradeNo, List<Violation> violations) {
         return new OrderRejected(
-                Validator.shorten(requested.getMerchantId()),
-                Validator.shorten(requested.getOutTradeNo()),
+                Validator.shorten(merchantId),
+                Validator.shorten(outTradeNo),
                 "INVALID_REQUEST",
                 violations.stream().map(Violation::toString).collect(Collectors.joining("; ")));
+    }
+
+    /** As {@link #validate(String, boolean)}, without plain HTTP. */
+    public Validation<Terms> validate(@Nullable String merchantId) {
+        return validate(merchantId, false);
     }
 
     /**
@@ -79,14 +92,15 @@ public record OrderRequest(
      * at several prices keeps one line for each price; stock is reserved for the sum of their units.
      *
      * @param merchantId who sells
+     * @param insecure whether {@code notifyUrl} may use plain HTTP
      */
-    public Validation<Terms> validate(@Nullable String merchantId) {
+    public Validation<Terms> validate(@Nullable String merchantId, boolean insecure) {
         var check = new Validator();
         String merchant = check.merchantId("merchantId", merchantId);
         String number = check.number("outTradeNo", outTradeNo);
         String payer = check.reference("payerAccountId", payerAccountId);
         String code = check.currency("currency", currency);
-        String url = check.url("notifyUrl", notifyUrl);
+        String url = check.url("notifyUrl", notifyUrl, insecure);
         List<OrderLine> all = lines(check);
         List<OrderLine> merged = check.failed() ? List.of() : merged(all);
         long total = check.failed() ? 0 : total(merged, check);

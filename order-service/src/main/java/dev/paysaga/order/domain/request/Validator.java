@@ -1,8 +1,7 @@
 package dev.paysaga.order.domain.request;
 
+import dev.paysaga.events.WebhookAddress;
 import dev.paysaga.saga.Names;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
@@ -25,8 +24,6 @@ final class Validator {
 
     /** A hundred lines of so many units stay far below the range of a long. */
     private static final long MOST_UNITS = 1_000_000_000;
-
-    private static final int LONGEST_URL = 2_000;
 
     /** Without the ISO 4217 codes of precious metals and tests, which have no minor unit. */
     private static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
@@ -122,11 +119,16 @@ final class Validator {
         return value;
     }
 
-    /** Optional. */
+    /** Optional. Returned as it was sent, so that a repeated order equals the stored one. */
     @Nullable
-    String url(String field, @Nullable String value) {
-        if (value != null && (value.length() > LONGEST_URL || !isAbsoluteHttp(value))) {
-            reject(field, "must be an absolute http or https URL of at most " + LONGEST_URL + " characters");
+    String url(String field, @Nullable String value, boolean insecure) {
+        if (value != null) {
+            String refusal = WebhookAddress.refusal(value, insecure).orElse(null);
+            if (refusal != null) {
+                reject(field, refusal);
+            } else if (WebhookAddress.isMail(WebhookAddress.parse(value, insecure))) {
+                reject(field, "must begin with https://");
+            }
         }
         return value;
     }
@@ -158,15 +160,5 @@ final class Validator {
 
     <T> Validation<T> invalid() {
         return new Validation.Invalid<>(violations);
-    }
-
-    private static boolean isAbsoluteHttp(String value) {
-        try {
-            URI uri = new URI(value);
-            return ("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()))
-                    && uri.getHost() != null;
-        } catch (URISyntaxException e) {
-            return false;
-        }
     }
 }

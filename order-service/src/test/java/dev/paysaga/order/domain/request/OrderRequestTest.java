@@ -175,22 +175,27 @@ class OrderRequestTest {
     @ParameterizedTest
     @CsvSource({
         "https://shop.example/hook, true",
-        "http://127.0.0.1:9000/x?y=1, true",
+        "https://shop.example/bestätigt, true",
+        "http://shop.example/hook, false",
+        "https://u:p@shop.example/hook, false",
+        "https://shop.example/hook#x, false",
+        "https://shop.example:22/hook, false",
+        "mailto:shop@shop.example, false",
         "/hook, false",
         "ftp://shop.example/hook, false",
         "https:hook, false",
         "'https://shop.example/a b', false",
         "'', false",
     })
-    void webhooks_go_to_an_absolute_http_url(String url, boolean valid) {
+    void a_notify_url_must_be_one_that_webhooks_can_go_to(String url, boolean valid) {
         var request = new OrderRequest("T-1", "w", "EUR", null, List.of(line("tea", 1, 1)), url);
 
         assertThat(fields(request.validate("m-1"))).isEqualTo(valid ? List.of() : List.of("notifyUrl"));
     }
 
     @Test
-    void a_url_has_at_most_2000_characters() {
-        String longest = "https://shop.example/" + "x".repeat(2_000 - "https://shop.example/".length());
+    void a_url_has_at_most_2048_characters() {
+        String longest = "https://shop.example/" + "x".repeat(2_048 - "https://shop.example/".length());
 
         assertThat(fields(
                         new OrderRequest("T-1", "w", "EUR", null, List.of(line("tea", 1, 1)), longest).validate("m-1")))

@@ -24,14 +24,19 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
 /** Explains which field of a JSON body is wrong and why. Never repeats the value, which may be secret. */
-final class JsonErrors {
+public final class JsonErrors {
 
     private static final String WHOLE_NUMBER = "must be a whole number";
 
     private JsonErrors() {}
 
+    /** The field that Jackson refused, in the words of an HTTP response. */
+    public static FieldError explain(JacksonException fault) {
+        return new FieldError(field(fault), message(fault));
+    }
+
     static InvalidRequest of(JacksonException fault) {
-        return new InvalidRequest(List.of(new FieldError(field(fault), message(fault))), fault);
+        return new InvalidRequest(List.of(explain(fault)), fault);
     }
 
     private static String message(JacksonException fault) {

@@ -58,7 +58,14 @@ final class Shop implements AutoCloseable {
         var outbox = new Outbox(CONSUMER, jdbc, catalog, wire, () -> null);
         var lot = new ParkingLot(CONSUMER, jdbc, workOrders, outbox, announcer);
         this.processor = new InboxProcessor(
-                CONSUMER, tally, new RecordReader(CONSUMER, wire, catalog), jdbc, transaction, lot, outbox, meters);
+                CONSUMER,
+                tally,
+                new RecordReader(CONSUMER, wire, catalog, null),
+                jdbc,
+                transaction,
+                lot,
+                outbox,
+                meters);
         this.parked = new ParkedEvents(CONSUMER, jdbc, transaction, processor, lot);
     }
 
