@@ -10,8 +10,10 @@ import dev.paysaga.simulation.history.HistoryReplay;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.events.Tail;
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.wire.ConfluentWire;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,6 +179,52 @@ class StackIT {
     }
 
     @Test
+    void rejected_orders_of_a_file_are_reported() throws IOException {
+        Merchant merchant = merchantWithStock();
+        String order = jsonOrder(merchant);
+        Path file = Files.writeString(
+                folder.resolve("orders.json"),
+                String.join("\n", order.replace("EUR", "eur"), order, order, order.replace("alice", "bob")));
+
+        CommandLine.Result publish = PAYSAGA.run("publish", "order.requests", file.toString());
+
+        assertThat(publish.code()).as(publish.output()).isEqualTo(1);
+        assertThat(publish.output())
+                .contains("Order 1 (\"J-1\") was rejected: currency must be")
+                .contains("Order 4 (\"J-1\") was rejected: Order number J-1 is taken")
+                .contains("2 of 4 orders accepted");
+        assertThat(PAYSAGA.run(
+                                "publish",
+                                "order.requests",
+                                Files.writeString(file, order).toString())
+                        .code())
+                .as("earlier rejections do not count")
+                .isZero();
+    }
+
+    @Test
+    void an_order_in_plain_json_is_paid() throws Exception {
+        Merchant merchant = merchantWithStock();
+        Map<String, Object> settings = Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, stack.bootstrapServers());
+        var seen = new ArrayList<Tail.Seen>();
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                var tail = new Tail(
+                        ConfluentWire.of(stack.registryUrl()),
+                        stack.bootstrapServers(),
+                        List.of("order.requests"),
+                        false)) {
+            producer.send(new ProducerRecord<>("order.requests", jsonOrder(merchant)))
+                    .get();
+            tail.follow(seen::add, seen::isEmpty);
+        }
+
+        assertThat(seen.getFirst().type()).isEqualTo("OrderRequested");
+        assertThat(stack.inFlight().await(SETTLING)).matches(pending -> pending.none(), "no event is in flight");
+        assertThat(merchant.account("alice").number("posted")).isEqualTo(1_000_000 - 200);
+        assertThat(PAYSAGA.run("reconcile").output()).contains("the books balance: no difference");
+    }
+
+    @Test
     void a_file_with_an_error_is_not_published_and_the_line_is_reported() throws IOException {
         Path file = Files.writeString(folder.resolve("orders.json"), "\n{\"merchantId\":\"m\"}\n");
 
@@ -269,6 +317,11 @@ class StackIT {
                 .limit(20)
                 .forEach(orderId ->
                         assertThat(merchant.order(orderId).text("status")).isIn(Merchant.TERMINAL));
+    }
+
+    private static String jsonOrder(Merchant merchant) {
+        return "{\"merchantId\":\"" + merchant.id() + "\","
+                + Merchant.order("J-1", "alice", "EUR", "tea", 2, 100).substring(1);
     }
 
     private Merchant merchantWithStock() {

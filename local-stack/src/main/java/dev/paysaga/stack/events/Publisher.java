@@ -56,18 +56,34 @@ public final class Publisher implements AutoCloseable {
      * Publishes events in order, and waits until the broker has acknowledged all of them.
      *
      * @param key the key for all events; null for each event's own
+     * @return a receipt for each event
      * @throws ExecutionException if the broker refuses an event
      */
-    public void publish(String topic, List<SpecificRecord> events, @Nullable String key)
+    public List<Receipt> publish(String topic, List<SpecificRecord> events, @Nullable String key)
             throws ExecutionException, InterruptedException {
         var sent = new ArrayList<Future<RecordMetadata>>();
+        var traces = new ArrayList<String>();
         for (SpecificRecord event : events) {
-            sent.add(producer.send(record(topic, event, key)));
+            String trace = UUID.randomUUID().toString().replace("-", "");
+            var record = record(topic, event, key);
+            header(record, CloudEventHeaders.TRACEPARENT, "00-" + trace + "-" + trace.substring(16) + "-00");
+            traces.add(trace);
+            sent.add(producer.send(record));
         }
-        for (Future<RecordMetadata> one : sent) {
-            one.get();
+        var receipts = new ArrayList<Receipt>();
+        for (int i = 0; i < sent.size(); i++) {
+            RecordMetadata stored = sent.get(i).get();
+            receipts.add(new Receipt(stored.partition(), stored.offset(), traces.get(i)));
         }
+        return receipts;
     }
+
+    /**
+     * Where an event was stored.
+     *
+     * @param traceId the W3C trace id, which the events that it causes have, too
+     */
+    public record Receipt(int partition, long offset, String traceId) {}
 
     private ProducerRecord<String, byte[]> record(String topic, SpecificRecord event, @Nullable String key) {
         EventRoute route = catalog.route(event);
