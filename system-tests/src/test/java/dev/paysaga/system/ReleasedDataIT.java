@@ -1,7 +1,11 @@
 package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.standardwebhooks.Webhook;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
 import dev.paysaga.account.AccountApplication;
 import dev.paysaga.inventory.InventoryApplication;
 import dev.paysaga.notification.NotificationApplication;
@@ -12,34 +16,43 @@ import dev.paysaga.reconciliation.PublishedEvent;
 import dev.paysaga.reconciliation.Report;
 import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.reconciliation.Window;
+import dev.paysaga.stack.processes.Await;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,11 +63,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The current services with databases of release 0.1.0: see {@code data/0.1.0/README.md}. */
+/** The current services with the databases of each release: see the READMEs under {@code src/test/resources/data}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ParameterizedClass
+@ValueSource(strings = {"0.1.0", "0.2.0"})
 class ReleasedDataIT {
 
-    private static final Path DATA = Path.of("src/test/resources/data/0.1.0");
+    private static final Path DATA = Path.of("src/test/resources/data");
 
     /** After the retention of the topics, so that missing events are no difference. */
     private static final Instant LATER = Instant.parse("2027-02-01T00:00:00Z");
@@ -68,11 +83,22 @@ class ReleasedDataIT {
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, ReleasedDatabase> released = new HashMap<>();
     private final Map<String, ConfigurableApplicationContext> running = new HashMap<>();
+    private final Map<String, Arrival> webhooks = new ConcurrentHashMap<>();
+    private HttpServer receiver;
+    private Path webhookKeys;
 
-    @BeforeAll
+    @Parameter
+    String version;
+
+    private record Arrival(String body, Headers headers) {}
+
+    @BeforeParameterizedClassInvocation(injectArguments = false)
     void start_the_current_services_with_the_released_data(@TempDir Path folder) throws Exception {
         // Spring Boot cannot configure the logging of the command line, which is on the same class path.
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
+        webhookKeys = Files.writeString(
+                folder.resolve("keys"), "1 " + Base64.getEncoder().encodeToString(new byte[32]));
+        startReceiver();
         for (var service : SERVICES.entrySet()) {
             String name = service.getKey();
             PostgresDatabase database = restore(name, folder);
@@ -82,13 +108,21 @@ class ReleasedDataIT {
                         .update(
                                 "update orders set deadline_at = now() + interval '1 day' where deadline_at is not null");
             }
+            if (released.get(name).has("webhook_endpoints")) {
+                redirectWebhooks(database);
+            }
             running.put(name, start(service.getValue(), name, database));
         }
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void stop() {
         running.values().forEach(ConfigurableApplicationContext::close);
+        receiver.stop(0);
+    }
+
+    @AfterAll
+    void close() {
         http.close();
     }
 
@@ -129,7 +163,9 @@ class ReleasedDataIT {
                 .run(List.of(Window.ALL));
 
         assertThat(report.differences()).isEmpty();
-        assertThat(report.counts()).containsEntry("orders", 34L).containsEntry("transfers", 57L);
+        assertThat(report.counts())
+                .containsEntry("orders", (long) rows("order", "orders"))
+                .containsEntry("transfers", (long) rows("account", "transfers"));
     }
 
     @ParameterizedTest
@@ -157,7 +193,7 @@ class ReleasedDataIT {
         assertThat(history.path(0).path("to").asString()).isEqualTo("CREATED");
         assertThat(history.path(0).path("actor").isNull())
                 .as("the actor, which release 0.1.0 did not record")
-                .isTrue();
+                .isEqualTo(version.equals("0.1.0"));
     }
 
     @Test
@@ -184,12 +220,36 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"order, 4, 7", "inventory, 2, 6", "account, 2, 14"})
-    void parked_events_and_work_orders_are_listed(String service, int parked, int workOrders) throws Exception {
+    @ValueSource(strings = {"order", "inventory", "account"})
+    void parked_events_and_work_orders_are_listed(String service) throws Exception {
         assertThat(json(get(service, "/v1/parked-events", operator())).path("parkedEvents"))
-                .hasSize(parked);
+                .isNotEmpty()
+                .hasSize(rows(service, "parked_events"));
         assertThat(json(get(service, "/v1/work-orders", operator())).path("workOrders"))
-                .hasSize(workOrders);
+                .isNotEmpty()
+                .hasSize(rows(service, "work_orders"));
+    }
+
+    @Test
+    void pending_webhooks_are_delivered_and_signed_with_the_stored_secret() throws Exception {
+        assumeTrue(released.get("notification").has("webhook_endpoints"), "this release had no webhooks");
+        ReleasedDatabase.Table deliveries = released.get("notification").table("webhook_deliveries");
+        List<String> pending = deliveries.rows().stream()
+                .filter(row -> row.get(deliveries.columns().indexOf("status")).equals("PENDING"))
+                .map(row -> row.get(deliveries.columns().indexOf("notification_id")))
+                .toList();
+        String token = TestTokens.token("acme", "notifications:write");
+        String secret = json(get("notification", "/v1/webhook-endpoints/failing/secrets", token))
+                .findValue("secret")
+                .asString();
+
+        Await.until("the pending webhooks arrive", 120, () -> webhooks.keySet().containsAll(pending));
+
+        var verifier = new Webhook(secret);
+        assertThat(webhooks.values())
+                .isNotEmpty()
+                .hasSameSizeAs(pending)
+                .allSatisfy(webhook -> verifier.verify(webhook.body(), webhook.headers()));
     }
 
     /** Only the migrations are tested: the console itself is not on the class path of this module. */
@@ -206,21 +266,53 @@ class ReleasedDataIT {
 
         flyway.migrate();
         assertThat(flyway.info().pending()).isEmpty();
+        assertThat(checksums(flyway))
+                .containsAllEntriesOf(released.get("console").migrations());
     }
 
     @Test
     void no_released_migration_has_changed() {
-        running.forEach((name, context) -> {
-            var applied = new HashMap<String, String>();
-            for (MigrationInfo migration : context.getBean(Flyway.class).info().applied()) {
-                applied.put(migration.getScript(), String.valueOf(migration.getChecksum()));
-            }
-            assertThat(applied).as(name).containsAllEntriesOf(released.get(name).migrations());
+        running.forEach((name, context) -> assertThat(checksums(context.getBean(Flyway.class)))
+                .as(name)
+                .containsAllEntriesOf(released.get(name).migrations()));
+    }
+
+    private static Map<String, String> checksums(Flyway flyway) {
+        var applied = new HashMap<String, String>();
+        for (MigrationInfo migration : flyway.info().applied()) {
+            applied.put(migration.getScript(), String.valueOf(migration.getChecksum()));
+        }
+        return applied;
+    }
+
+    private int rows(String service, String table) {
+        return released.get(service).table(table).rows().size();
+    }
+
+    private void startReceiver() throws IOException {
+        webhooks.clear();
+        receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        receiver.createContext("/", request -> {
+            String body = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            webhooks.put(
+                    request.getRequestHeaders().getFirst("webhook-id"), new Arrival(body, request.getRequestHeaders()));
+            request.sendResponseHeaders(204, -1);
+            request.close();
         });
+        receiver.start();
+    }
+
+    /** Points all endpoints at the receiver of this test, and makes their retries due whatever the date. */
+    private void redirectWebhooks(PostgresDatabase database) {
+        var jdbc = new JdbcTemplate(database.dataSource());
+        jdbc.update(
+                "update webhook_endpoints set url = ?, paused_until = null, failing_since = null, lease = null, leased_until = null",
+                "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
+        jdbc.update("update webhook_deliveries set due_at = now(), created_at = now() where due_at is not null");
     }
 
     private PostgresDatabase restore(String name, Path folder) throws Exception {
-        ReleasedDatabase rows = ReleasedDatabase.read(DATA.resolve(name + ".txt"));
+        ReleasedDatabase rows = ReleasedDatabase.read(DATA.resolve(version).resolve(name + ".txt"));
         released.put(name, rows);
         PostgresDatabase database = PostgresServer.shared().createDatabase(name);
         String module = name.equals("console") ? "ops-console" : name + "-service";
@@ -237,7 +329,7 @@ class ReleasedDataIT {
     }
 
     /** All services share one class path, so each gets the path of its own migrations, and no {@code application.yml} is read. */
-    private static ConfigurableApplicationContext start(Class<?> service, String name, PostgresDatabase database) {
+    private ConfigurableApplicationContext start(Class<?> service, String name, PostgresDatabase database) {
         Map<String, Object> properties = TestServers.properties(database, KafkaBroker.shared());
         properties.put("spring.config.name", "none");
         properties.put("spring.application.name", name);
@@ -245,6 +337,8 @@ class ReleasedDataIT {
         properties.put("saga.consumer.enabled", false);
         properties.put("saga.idempotency.retention", "36500d");
         properties.put("saga.parking.retention", "36500d");
+        properties.put("paysaga.webhooks.key-file", webhookKeys.toString());
+        properties.put("paysaga.webhooks.allow", "127.0.0.0/8");
         var application = new SpringApplication(service);
         application.setDefaultProperties(properties);
         return application.run();

@@ -78,6 +78,10 @@ record ReleasedDatabase(List<Table> tables) {
         return new ReleasedDatabase(tables);
     }
 
+    boolean has(String table) {
+        return tables.stream().map(Table::name).anyMatch(table::equals);
+    }
+
     Table table(String name) {
         return tables.stream()
                 .filter(table -> table.name().equals(name))
@@ -125,6 +129,12 @@ record ReleasedDatabase(List<Table> tables) {
                 table.columns().stream().map(column -> '"' + column + '"').collect(Collectors.joining(", "));
         String rows =
                 table.rows().stream().map(row -> String.join("\t", row) + "\n").collect(Collectors.joining());
+        try (var statement = connection.createStatement()) {
+            // A migration inserts this table's only row.
+            if (table.name().equals("order_pass")) {
+                statement.execute("delete from order_pass");
+            }
+        }
         connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
