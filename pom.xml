@@ -517,6 +517,10 @@
                                 <!-- The version of the application, which Spring Boot logs and /actuator/info shows. -->
                                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                             </manifest>
+                            <manifestEntries>
+                                <!-- Kafka's compression libraries load native code, which Java 24 and newer warn about. -->
+                                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                            </manifestEntries>
                         </archive>
                     </configuration>
                 </plugin>
@@ -588,6 +592,60 @@
             </plugins>
         </pluginManagement>
         <plugins>
+            <plugin>
+                <!-- The launcher and the release archive find jars by pattern, so those of another version must not stay. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-clean-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>other-versions</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>clean</goal>
+                        </goals>
+                        <configuration>
+                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                            <filesets>
+                                <fileset>
+                                    <directory>${project.build.directory}</directory>
+                                    <includes>
+                                        <include>${project.artifactId}-*.jar</include>
+                                        <include>lib/paysaga-*.jar</include>
+                                        <include>lib/reconciliation-*.jar</include>
+                                        <include>lib/shared-events-*.jar</include>
+                                        <include>installation/paysaga-*/**</include>
+                                    </includes>
+                                    <excludes>
+                                        <exclude>*-${project.version}.jar</exclude>
+                                        <exclude>lib/*-${project.version}.jar</exclude>
+                                        <exclude>*-${project.version}-boot.jar</exclude>
+                                        <exclude>installation/paysaga-${project.version}/**</exclude>
+                                    </excludes>
+                                </fileset>
+                            </filesets>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <!-- Installed and deployed POMs need the version itself: their users cannot resolve the property "revision". -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>flatten</id>
+                        <phase>process-resources</phase>
+                        <goals>
+                            <goal>flatten</goal>
+                        </goals>
+                        <configuration>
+                            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                            <updatePomFile>true</updatePomFile>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>

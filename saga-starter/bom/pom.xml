@@ -55,10 +55,7 @@
                 <artifactId>flatten-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <phase>process-resources</phase>
-                        <goals>
-                            <goal>flatten</goal>
-                        </goals>
+                        <id>flatten</id>
                         <configuration>
                             <flattenMode>bom</flattenMode>
                             <pomElements>
@@ -66,7 +63,6 @@
                                 <properties>remove</properties>
                                 <profiles>remove</profiles>
                             </pomElements>
-                            <outputDirectory>${project.build.directory}</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>

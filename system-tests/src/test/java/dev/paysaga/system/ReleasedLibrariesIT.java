@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,8 @@ class ReleasedLibrariesIT {
         Path release = folder.resolve("release");
         Path sources = folder.resolve("sources");
         Repository.copySources(sources);
+        Path outdated = Files.createFile(
+                Files.createDirectories(sources.resolve("saga-starter/target")).resolve("saga-starter-0.1.0.jar"));
         maven(
                 LOCAL_REPOSITORY,
                 "--file",
@@ -67,10 +70,16 @@ class ReleasedLibrariesIT {
                 "-DaltDeploymentRepository=release::" + release.toUri());
         assertThat(release.resolve("dev/paysaga"))
                 .isDirectoryNotContaining("glob:**/{*-service,local-stack,simulation,system-tests}");
-        assertThat(release.resolve("dev/paysaga/saga-starter/0.1.0"))
+        assertThat(release.resolve("dev/paysaga/saga-starter/" + Repository.version()))
                 .isDirectoryContaining("glob:**-sources.jar")
                 .isDirectoryContaining("glob:**-javadoc.jar")
                 .isDirectoryContaining("glob:**-cyclonedx.json");
+        assertThat(outdated).as("a jar that the build of another version left").doesNotExist();
+        try (Stream<Path> files = Files.walk(release)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".pom")))
+                    .hasSameSizeAs(PUBLISHED.split(","))
+                    .allSatisfy(pom -> assertThat(pom).content().doesNotContain("${revision}"));
+        }
 
         Path own = folder.resolve("own-repository");
         Path settings = Files.writeString(folder.resolve("settings.xml"), settings(release));
@@ -82,7 +91,7 @@ class ReleasedLibrariesIT {
                 "-DoutputDirectory=" + folder,
                 "-DarchetypeGroupId=dev.paysaga",
                 "-DarchetypeArtifactId=saga-service-archetype",
-                "-DarchetypeVersion=0.1.0",
+                "-DarchetypeVersion=" + Repository.version(),
                 "-DgroupId=com.example",
                 "-DartifactId=shipping",
                 "-Dpackage=com.example.shipping");
