@@ -5,7 +5,12 @@ import dev.paysaga.stack.demo.Reconciliation;
 import dev.paysaga.stack.processes.InFlight;
 import dev.paysaga.stack.processes.PaymentSystem;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -19,18 +24,39 @@ final class ReconcileCommand extends PaysagaCommand {
             defaultValue = "30",
             paramLabel = "SECONDS",
             description =
-                    "Wait up to this time until no event is in flight; orders with events in flight are not compared (${DEFAULT-VALUE}).")
+                    "Local stack only: wait up to this time until no event is in flight; orders with events in flight are not compared (${DEFAULT-VALUE}).")
     private int seconds;
+
+    @Option(
+            names = "--since",
+            paramLabel = "YYYY-MM-DD",
+            description =
+                    "Compare only orders placed on or after this day (UTC). Balances and stock are always compared in full.")
+    private @Nullable LocalDate since;
+
+    @Mixin
+    private ServiceOptions services = new ServiceOptions();
+
+    @Mixin
+    private KafkaOptions kafka = new KafkaOptions();
 
     @Override
     public Integer call() {
+        Instant from = since == null ? null : since.atStartOfDay().toInstant(ZoneOffset.UTC);
+        Report report = services.isGiven() || kafka.isGiven()
+                ? Reconciliation.of(services.statements(), kafka.log(), from)
+                : reconcileLocalStack(from);
+        Terminal.OUT.print(report.text());
+        return report.clean() ? 0 : 1;
+    }
+
+    private Report reconcileLocalStack(@Nullable Instant from) {
         PaymentSystem system = system();
         InFlight.Pending pending = system.inFlight().await(Duration.ofSeconds(seconds));
-        Report report = Reconciliation.of(system);
+        Report report = Reconciliation.of(system, from);
         if (!pending.none()) {
             Terminal.OUT.println("  still in flight, and not compared: " + pending);
         }
-        Terminal.OUT.print(report.text());
-        return report.clean() ? 0 : 1;
+        return report;
     }
 }

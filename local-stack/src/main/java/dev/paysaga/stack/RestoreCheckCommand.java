@@ -5,6 +5,7 @@ import dev.paysaga.reconciliation.RestoreCheck.Missing;
 import dev.paysaga.stack.demo.Reconciliation;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -17,6 +18,9 @@ final class RestoreCheckCommand extends PaysagaCommand {
     @Parameters(paramLabel = "SERVICE", description = "order, inventory, account or notification")
     private String service = "";
 
+    @Mixin
+    private ServiceOptions services = new ServiceOptions();
+
     @Override
     public Integer call() {
         String name = service.endsWith("-db") ? service.substring(0, service.length() - "-db".length()) : service;
@@ -24,7 +28,9 @@ final class RestoreCheckCommand extends PaysagaCommand {
             throw usageError(
                     "There is no service called " + service + ". There are: order, inventory, account, notification.");
         }
-        List<Missing> missing = Reconciliation.restored(system(), name);
+        List<Missing> missing = services.isGiven()
+                ? Reconciliation.restored(services.statements(), name)
+                : Reconciliation.restored(system(), name);
         missing.forEach(one -> {
             Terminal.OUT.println("  " + one.subject() + ": " + one.detail());
             if (!one.request().isEmpty()) {

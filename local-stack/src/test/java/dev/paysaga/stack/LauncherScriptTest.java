@@ -50,6 +50,13 @@ class LauncherScriptTest {
     }
 
     @Test
+    void compression_libraries_may_load_native_code_without_a_warning() throws Exception {
+        jdk("twenty-five", "25.0.3");
+
+        assertThat(run(home, Map.of(), "reconcile").output).contains("--enable-native-access=ALL-UNNAMED");
+    }
+
+    @Test
     void a_java_without_a_compiler_is_no_jdk() throws Exception {
         Path runtime = jdk("runtime", "25.0.3");
         Files.delete(runtime.resolve("bin/javac"));

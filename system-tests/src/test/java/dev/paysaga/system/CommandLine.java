@@ -1,5 +1,7 @@
 package dev.paysaga.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.Ports;
 import dev.paysaga.stack.processes.compose.ComposeSystem;
@@ -64,6 +66,17 @@ final class CommandLine {
         }
     }
 
+    private CommandLine(CommandLine same, Path program) {
+        this.state = same.state;
+        this.program = program;
+        environment.putAll(same.environment);
+    }
+
+    /** The command of an earlier release, with the same ports and folder. */
+    CommandLine of(Release release) throws IOException {
+        return new CommandLine(this, release.program());
+    }
+
     /**
      * The result of a command.
      *
@@ -110,6 +123,13 @@ final class CommandLine {
     /** Runs a command and waits until it ends. */
     Result run(String... arguments) {
         return program(program.toString(), arguments);
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    String succeed(String... arguments) {
+        Result result = run(arguments);
+        assertThat(result.code()).as(result.output()).isZero();
+        return result.output();
     }
 
     /** Starts a command that does not end by itself, and ends it after its first line. */

@@ -9,7 +9,10 @@ import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.demo.Reconciliation;
 import dev.paysaga.stack.processes.Await;
+import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.embedded.Stack;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -259,6 +263,37 @@ class DamageIT {
         assertThat(damaged.code()).isEqualTo(1);
         assertThat(repaired.output()).contains("the books balance: no difference");
         assertThat(repaired.code()).isZero();
+    }
+
+    @Test
+    void a_deployed_system_is_checked_with_addresses_and_a_token_only(@TempDir Path folder) throws Exception {
+        var services = new Services(stack);
+        Path state = folder.resolve("state");
+        var operator = new CommandLine("operator")
+                .with("PAYSAGA_STATE", state.toString())
+                .with("PAYSAGA_TOKEN", services.token(null, List.of("ops:read")));
+        String addresses = "@"
+                + Files.write(
+                        folder.resolve("services.args"),
+                        Databases.SERVICES.stream()
+                                .map(name -> "--service " + name + "=" + services.address(name))
+                                .toList());
+        String kafka = "--kafka=" + stack.bootstrapServers();
+        Path settings =
+                Files.writeString(folder.resolve("kafka.properties"), "bootstrap.servers=" + stack.bootstrapServers());
+
+        run("inventory", List.of("update shelves set on_hand = on_hand + 1 where merchant_id = '" + merchant + "'"));
+        CommandLine.Result damaged = operator.run("reconcile", addresses, kafka, "--since=2999-01-01");
+        run("inventory", List.of("update shelves set on_hand = on_hand - 1 where merchant_id = '" + merchant + "'"));
+
+        assertThat(damaged.output()).contains("shelf-differs", "1 difference").containsPattern("(?m)^ +orders +0$");
+        assertThat(damaged.code()).isEqualTo(1);
+        assertThat(operator.succeed("reconcile", addresses, "--kafka-config=" + settings))
+                .contains("the books balance")
+                .containsPattern("(?m)^ +orders +[1-9]");
+        assertThat(operator.succeed("restore-check", "account", addresses))
+                .contains("nothing that the orders need is missing");
+        assertThat(state).doesNotExist();
     }
 
     @Test
