@@ -5,10 +5,11 @@ spring:
   # Of the 20 s after SIGTERM: events in hand have 6, then requests in hand these, then the relay 3.
   lifecycle.timeout-per-shutdown-phase: 10s
   # E-mails are sent only if spring.mail.host is set.
-  mail.properties.mail.smtp:
+  mail.properties.mail.smtp: &mail-timeouts
     connectiontimeout: 5000
     timeout: 10000
     writetimeout: 10000
+  mail.properties.mail.smtps: *mail-timeouts
   datasource:
     url: jdbc:postgresql://127.0.0.1:5436/paysaga_notification
     username: notification_app

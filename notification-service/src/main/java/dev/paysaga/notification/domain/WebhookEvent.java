@@ -105,6 +105,9 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
         var body = new LinkedHashMap<String, Object>();
         body.put("type", type.published());
         body.put("timestamp", TIME.format(timestamp));
+        if (type.isFor(true) || type == WebhookType.PING) {
+            body.put("text", new WebhookText(type, data).summary());
+        }
         body.put("data", data);
         return body;
     }

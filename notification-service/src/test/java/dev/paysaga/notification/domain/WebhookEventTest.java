@@ -143,6 +143,35 @@ class WebhookEventTest {
                 .hasSizeLessThan(20_000);
     }
 
+    @Test
+    void webhooks_for_operators_and_pings_have_a_sentence_for_chat_tools() {
+        var opened = new WorkOrderOpened(OTHER, ORDER, "m", "REFUND_SUSPENDED", "KWD", 650L, "<!channel>");
+
+        assertThat(WebhookEvent.toOperators(opened, TIME).orElseThrow().body())
+                .containsEntry("text", "Work order " + OTHER + " (REFUND_SUSPENDED) needs attention: 0.650 KWD");
+        assertThat(WebhookEvent.ping(OTHER, TIME).body()).containsKey("text");
+        assertThat(forOperators())
+                .allSatisfy(event -> assertThat((String) WebhookEvent.toOperators(event, TIME)
+                                .orElseThrow()
+                                .body()
+                                .get("text"))
+                        .doesNotContain("null"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ORDER_CLOSED, Order T-1001 was canceled, Reason: OUT_OF_STOCK",
+        "ORDER_REFUNDED, Refund R-1 for order T-1001 was completed: 2.00 EUR, Total refunded: 2.00 EUR",
+        "ORDER_REFUND_FAILED, Refund R-2 for order T-1001 failed: 3.00 EUR, Merchant id: acme"
+    })
+    void the_text_for_people_names_the_order(WebhookType type, String summary, String detail) {
+        var text = new WebhookText(
+                type, JSON.readerForMapOf(Object.class).readValue(schema(type).at("/examples/0/data")));
+
+        assertThat(text.summary()).isEqualTo(summary);
+        assertThat(text.details().lines()).contains(detail);
+    }
+
     private static Stream<SpecificRecord> forOperators() {
         return Stream.of(
                 new WorkOrderOpened(OTHER, ORDER, "m", "REFUND_SUSPENDED", null, null, "detail"),
