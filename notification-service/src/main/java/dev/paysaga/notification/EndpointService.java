@@ -3,10 +3,12 @@ package dev.paysaga.notification;
 import dev.paysaga.notification.client.WebhookClient;
 import dev.paysaga.notification.client.WebhookRequest;
 import dev.paysaga.notification.client.WebhookResponse;
+import dev.paysaga.notification.domain.EndpointHeaders;
 import dev.paysaga.notification.domain.WebhookEvent;
 import dev.paysaga.notification.store.DeliveryStore;
 import dev.paysaga.notification.store.Endpoint;
 import dev.paysaga.notification.store.EndpointStore;
+import dev.paysaga.notification.store.HeaderStore;
 import dev.paysaga.notification.store.SecretStore;
 import dev.paysaga.notification.store.SecretStore.Secret;
 import dev.paysaga.saga.EventIds;
@@ -37,6 +39,7 @@ public final class EndpointService {
 
     private final EndpointStore endpoints;
     private final SecretStore secrets;
+    private final HeaderStore headers;
     private final DeliveryStore deliveries;
     private final WebhookClient client;
     private final TransactionOperations transaction;
@@ -45,11 +48,13 @@ public final class EndpointService {
     EndpointService(
             EndpointStore endpoints,
             SecretStore secrets,
+            HeaderStore headers,
             DeliveryStore deliveries,
             WebhookClient client,
             TransactionOperations transaction) {
         this.endpoints = endpoints;
         this.secrets = secrets;
+        this.headers = headers;
         this.deliveries = deliveries;
         this.client = client;
         this.transaction = transaction;
@@ -60,7 +65,7 @@ public final class EndpointService {
      *
      * @param events the published names of the types it gets; empty for all
      */
-    public record Settings(String url, List<String> events, int ratePerSecond) {}
+    public record Settings(String url, List<String> events, int ratePerSecond, EndpointHeaders headers) {}
 
     /** @param newSecret as merchants store it; null if the endpoint was there already */
     public record Stored(Endpoint endpoint, @Nullable String newSecret) {}
@@ -103,17 +108,19 @@ public final class EndpointService {
             UUID id = EventIds.next(System.currentTimeMillis());
             endpoints.insert(id, merchantId, name, wanted.url(), wanted.events(), wanted.ratePerSecond());
             secrets.rotate(id, Duration.ZERO);
+            headers.replace(id, wanted.headers());
             endpoints.log(id, actor, "created");
             return new Stored(get(merchantId, name), secrets.of(id).getFirst().text());
         }));
     }
 
     private Endpoint change(Endpoint known, Settings wanted, String actor) {
-        var present = new Settings(known.url(), known.events(), known.ratePerSecond());
+        var present = new Settings(known.url(), known.events(), known.ratePerSecond(), headers.of(known.endpointId()));
         if (present.equals(wanted)) {
             return known;
         }
         endpoints.update(known.endpointId(), wanted.url(), wanted.events(), wanted.ratePerSecond());
+        headers.replace(known.endpointId(), wanted.headers());
         endpoints.log(known.endpointId(), actor, "changed");
         return get(known.merchantId(), known.name());
     }
@@ -122,6 +129,7 @@ public final class EndpointService {
         transaction.executeWithoutResult(status -> {
             Endpoint endpoint = lock(merchantId, name);
             endpoints.delete(endpoint.endpointId());
+            headers.replace(endpoint.endpointId(), EndpointHeaders.NONE);
             endpoints.log(endpoint.endpointId(), actor, "deleted");
         });
     }
@@ -133,6 +141,13 @@ public final class EndpointService {
             endpoints.log(endpoint.endpointId(), actor, "secrets read");
             return secrets.of(endpoint.endpointId());
         }));
+    }
+
+    /** The names of the endpoint's own headers, sorted. */
+    public List<String> headerNames(String merchantId, String name) {
+        return headers.of(get(merchantId, name).endpointId()).values().keySet().stream()
+                .sorted()
+                .toList();
     }
 
     /** Makes a new secret. The present ones sign beside it for so long. */
@@ -183,11 +198,13 @@ public final class EndpointService {
         try {
             Instant now = Instant.now();
             UUID id = EventIds.next(now.toEpochMilli());
+            URI url = URI.create(endpoint.url());
             return client.send(new WebhookRequest(
-                    URI.create(endpoint.url()),
+                    url,
                     id,
                     DeliveryService.body(WebhookEvent.ping(id, now)),
-                    secrets.of(endpoint.endpointId()).stream().map(Secret::key).toList()));
+                    secrets.of(endpoint.endpointId()).stream().map(Secret::key).toList(),
+                    headers.of(endpoint.endpointId()).sentTo(url)));
         } finally {
             pings.release();
         }

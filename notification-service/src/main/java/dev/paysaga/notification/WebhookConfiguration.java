@@ -2,6 +2,7 @@ package dev.paysaga.notification;
 
 import dev.paysaga.notification.client.HostResolver;
 import dev.paysaga.notification.client.MailChannel;
+import dev.paysaga.notification.client.OutboundProxy;
 import dev.paysaga.notification.client.WebhookClient;
 import dev.paysaga.notification.store.SecretSeal;
 import java.net.InetAddress;
@@ -26,11 +27,15 @@ class WebhookConfiguration {
     static WebhookClient webhookClient(
             WebhookProperties properties, ObjectProvider<HostResolver> resolver, ObjectProvider<MailSender> mail) {
         MailSender sender = mail.getIfAvailable();
+        WebhookProperties.Proxy proxy = properties.proxy();
         return new WebhookClient(
                 properties.timeout(),
                 properties.allow(),
                 resolver.getIfAvailable(() -> InetAddress::getAllByName),
                 InstantSource.system(),
-                sender == null ? null : new MailChannel(sender, properties.mailFrom()));
+                sender == null ? null : new MailChannel(sender, properties.mailFrom()),
+                proxy.host() == null
+                        ? null
+                        : new OutboundProxy(proxy.host(), proxy.port(), proxy.username(), proxy.password()));
     }
 }

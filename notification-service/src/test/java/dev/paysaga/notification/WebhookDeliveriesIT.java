@@ -595,6 +595,27 @@ class WebhookDeliveriesIT {
         assertThat(numbers).containsExactly("T-1", "T-2", "T-3", "T-4", "T-5");
     }
 
+    @Test
+    void a_notify_url_is_encoded_and_gets_the_headers_of_the_endpoint_only_on_the_same_server() throws Exception {
+        try (Receiver own = Receiver.answering(Receiver.status(200));
+                Receiver other = Receiver.answering(Receiver.status(200))) {
+            put("default", "{\"url\": \"" + own.url() + "\", \"headers\": {\"X-Api-Key\": \"k\"}}");
+
+            receive(
+                    new OrderPaid(newId(), merchant, "T-1", "EUR", 600L, null),
+                    new OrderPaid(newId(), merchant, "T-2", "EUR", 600L, own.url() + "/bestätigt"),
+                    new OrderPaid(
+                            newId(), merchant, "T-3", "EUR", 600L, other.url().toString()));
+            await().atMost(DEADLINE).until(() -> !statuses().contains("PENDING"));
+
+            assertThat(own.requests())
+                    .allSatisfy(request -> assertThat(request.headers()).containsEntry("x-api-key", "k"))
+                    .extracting(Request::path)
+                    .containsOnly("/hooks", "/hooks/best%C3%A4tigt");
+            assertThat(other.requests().getFirst().headers()).doesNotContainKey("x-api-key");
+        }
+    }
+
     private void receive(SpecificRecord... events) {
         processor.process(java.util.Arrays.stream(events)
                 .map(event -> records.of(newId(), event))

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.standardwebhooks.Webhook;
 import dev.paysaga.notification.client.Receiver;
+import dev.paysaga.notification.store.HeaderStore;
+import dev.paysaga.notification.store.SecretSeal;
+import dev.paysaga.notification.store.SecretStore;
 import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,6 +46,12 @@ class WebhookEndpointsIT {
 
     @Autowired
     private JdbcClient jdbc;
+
+    @Autowired
+    private WebhookProperties properties;
+
+    @Autowired
+    private TransactionTemplate transaction;
 
     @LocalServerPort
     private int port;
@@ -90,6 +102,14 @@ class WebhookEndpointsIT {
             shop  | {"url": "https://shop.example", "events": ["order.stuck"]} | events
             shop  | {"url": "https://shop.example", "events": [null]}          | events
             shop  | {"url": "https://shop.example", "ratePerSecond": 501}      | ratePerSecond
+            shop  | {"url": "https://shop.example", "headers": {"Host": "a"}}  | headers.Host
+            shop  | {"url": "https://shop.example", "headers": {"Webhook-Id": "a"}} | headers.Webhook-Id
+            shop  | {"url": "https://shop.example", "headers": {"A": "a\\nb"}} | headers.A
+            shop  | {"url": "https://shop.example", "headers": {"A": null}}    | headers.A
+            shop  | {"url": "https://shop.example", "headers": {"A": "1", "a": "2"}} | headers.a
+            shop  | {"url": "https://shop.example", "headers": {"A: b": "c"}}  | headers
+            shop  | {"url": "mailto:a@shop.example", "headers": {"A": "b"}}    | url
+            shop  | {"url": "https://shop.example", "basicAuth": {"username": "a:b", "password": ""}} | basicAuth.username
             Shop. | {"url": "https://shop.example"}                            | name
             """)
     void wrong_settings_are_refused_by_name(String name, String settings, String field) {
@@ -286,6 +306,54 @@ class WebhookEndpointsIT {
                 .expectBody()
                 .jsonPath("$.events[?(@.type == 'order.paid')].schema.title")
                 .isEqualTo(List.of("order.paid"));
+    }
+
+    @Test
+    void headers_are_sent_but_never_shown_and_a_put_without_them_removes_them(CapturedOutput output) throws Exception {
+        try (Receiver receiver = Receiver.answering(Receiver.status(200))) {
+            String settings = """
+                    {"url": " %s/bestätigt?a=1|2 ", "headers": {"X-Api-Key": " key-4711 "},
+                     "basicAuth": {"username": "test", "password": "123£"}}""".formatted(receiver.url());
+            put("shop", settings).expectStatus().isOk();
+            JsonNode endpoint = body(put("shop", settings));
+            JsonNode secrets = body(get("/v1/webhook-endpoints/shop/secrets"));
+            String stored = jdbc.sql("select string_agg(encode(sealed, 'escape'), '') from webhook_headers")
+                    .query(String.class)
+                    .single();
+            post("/v1/webhook-endpoints/shop/pings", "{}");
+            put("shop", "{\"url\": " + endpoint.path("url") + "}");
+            post("/v1/webhook-endpoints/shop/pings", "{}");
+
+            assertThat(receiver.requests().getFirst().path()).isEqualTo("/hooks/best%C3%A4tigt?a=1%7C2");
+            // The example of RFC 7617, 2.1.
+            assertThat(receiver.requests().getFirst().headers())
+                    .containsEntry("authorization", "Basic dGVzdDoxMjPCow==")
+                    .containsEntry("x-api-key", "key-4711");
+            assertThat(receiver.requests().get(1).headers()).doesNotContainKeys("authorization", "x-api-key");
+            assertThat(secrets.path("headerNames")).hasToString("[\"Authorization\",\"X-Api-Key\"]");
+            assertThat(stored + endpoint + secrets + output.getAll()).doesNotContain("key-4711", "dGVzdDoxMjPCow");
+            assertThat(changes()).containsExactly("created", "secrets read", "changed");
+        }
+    }
+
+    @Test
+    void headers_survive_a_change_of_the_key() throws Exception {
+        put("shop", "{\"url\": \"https://shop.example\", \"headers\": {\"A\": \"b\"}}");
+        UUID id = jdbc.sql("select endpoint_id from webhook_endpoints where merchant_id = ?")
+                .param(merchant)
+                .query(UUID.class)
+                .single();
+        Path file = KeyFile.create();
+        String newKey = "2" + Files.readString(file).substring(1);
+        SecretSeal onlyNew = SecretSeal.of(Files.writeString(file, newKey));
+        SecretSeal both = SecretSeal.of(Files.writeString(file, newKey + Files.readString(properties.keyFile())));
+
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            new SecretStore(jdbc, both, new HeaderStore(jdbc, both)).renew();
+
+            assertThat(new HeaderStore(jdbc, onlyNew).of(id).values()).containsEntry("A", "b");
+        });
     }
 
     private List<String> secrets(String name) {

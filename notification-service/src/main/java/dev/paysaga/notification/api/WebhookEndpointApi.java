@@ -7,7 +7,9 @@ import dev.paysaga.notification.EndpointService;
 import dev.paysaga.notification.EndpointService.Settings;
 import dev.paysaga.notification.EndpointService.Stored;
 import dev.paysaga.notification.WebhookProperties;
+import dev.paysaga.notification.api.HeaderRules.BasicAuth;
 import dev.paysaga.notification.client.WebhookResponse;
+import dev.paysaga.notification.domain.EndpointHeaders;
 import dev.paysaga.notification.domain.WebhookType;
 import dev.paysaga.notification.store.Endpoint;
 import dev.paysaga.saga.openapi.ApiOperation;
@@ -16,12 +18,14 @@ import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.FieldError;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
+import java.net.URI;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -90,7 +94,7 @@ class WebhookEndpointApi {
     @ApiOperation(
             value = "Makes an endpoint, or changes it",
             problems = {"409 webhooks-not-configured", "409 too-many-endpoints"},
-            optional = {"events", "ratePerSecond"})
+            optional = {"events", "ratePerSecond", "headers", "basicAuth"})
     @PreAuthorize(MANAGE)
     EndpointView put(
             @PathVariable @Text(pattern = NAME) String name, @RequestBody EndpointSettings settings, Caller caller) {
@@ -102,7 +106,7 @@ class WebhookEndpointApi {
     @ApiOperation(
             value = "Makes the endpoint named default, or changes it; tells its secret when it is made",
             problems = {"409 webhooks-not-configured", "409 too-many-endpoints"},
-            optional = {"events", "ratePerSecond"})
+            optional = {"events", "ratePerSecond", "headers", "basicAuth"})
     @PreAuthorize(MANAGE)
     ResponseEntity<DefaultEndpoint> putDefault(@RequestBody EndpointSettings settings, Caller caller) {
         Stored stored = store(Endpoint.DEFAULT, settings, caller);
@@ -126,7 +130,9 @@ class WebhookEndpointApi {
         List<SecretView> views = endpoints.readSecrets(EndpointOwner.managedBy(caller), name, caller.subject()).stream()
                 .map(secret -> new SecretView(secret.text(), secret.createdAt(), secret.expiresAt()))
                 .toList();
-        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(new Secrets(views));
+        return ResponseEntity.ok()
+                .cacheControl(CacheControl.noStore())
+                .body(new Secrets(views, endpoints.headerNames(EndpointOwner.managedBy(caller), name)));
     }
 
     @PostMapping("/v1/webhook-endpoints/{name}/secret-rotations")
@@ -207,13 +213,23 @@ class WebhookEndpointApi {
      *
      * @param events the types it gets; empty or missing for all
      * @param ratePerSecond most requests a second, from 1 to 500; 50 if it is missing
+     * @param headers sent with each webhook; none if it is missing
+     * @param basicAuth sent as the header Authorization
      */
     record EndpointSettings(
             @Text(maxLength = WebhookAddress.LONGEST) @Nullable
             String url,
 
             @Nullable List<@Nullable String> events,
-            @Nullable Integer ratePerSecond) {
+            @Nullable Integer ratePerSecond,
+            @Nullable Map<String, @Nullable String> headers,
+            @Nullable BasicAuth basicAuth) {
+
+        /** Spring logs request bodies at level DEBUG. */
+        @Override
+        public String toString() {
+            return "EndpointSettings";
+        }
 
         Settings check(String name, boolean operators, boolean insecure) {
             var errors = new ArrayList<FieldError>();
@@ -234,17 +250,24 @@ class WebhookEndpointApi {
             if (rate < 1 || rate > HIGHEST_RATE) {
                 errors.add(new FieldError("ratePerSecond", "must be from 1 to " + HIGHEST_RATE));
             }
+            Map<String, String> own = HeaderRules.check(headers, basicAuth, errors);
             if (!errors.isEmpty()) {
                 throw new InvalidRequest(errors);
             }
+            URI address = WebhookAddress.parse(Objects.requireNonNull(url), insecure);
+            if (WebhookAddress.isMail(address) && !own.isEmpty()) {
+                throw new InvalidRequest("url", "must not be a mailto: address if headers or basicAuth are given");
+            }
             return new Settings(
-                    WebhookAddress.parse(Objects.requireNonNull(url), insecure).toString(),
+                    address.toString(),
                     types.stream().map(Objects::requireNonNull).distinct().collect(Collectors.toList()),
-                    rate);
+                    rate,
+                    own.isEmpty() ? EndpointHeaders.NONE : new EndpointHeaders(address.toString(), own));
         }
     }
 
-    record Secrets(List<SecretView> secrets) {}
+    /** @param headerNames of the endpoint's own headers, whose values cannot be read */
+    record Secrets(List<SecretView> secrets, List<String> headerNames) {}
 
     /** @param expiresAt when it stops signing; null for the newest one */
     record SecretView(

@@ -1,5 +1,6 @@
 package dev.paysaga.notification.client;
 
+import dev.paysaga.events.WebhookAddress;
 import dev.paysaga.notification.client.PublicAddresses.AddressRefused;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,10 +17,12 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
@@ -29,6 +32,8 @@ import org.apache.hc.core5.http.EndpointDetails;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.MessageConstraintException;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.pool.PoolConcurrencyPolicy;
 import org.apache.hc.core5.util.TimeValue;
@@ -36,7 +41,7 @@ import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends webhooks, each with one attempt: no redirects, no repetitions, no proxy. An attempt ends after its time-out, also if
+ * Sends webhooks, each with one attempt and without following redirects. An attempt ends after its time-out, also if
  * the receiver keeps sending single bytes.
  */
 public final class WebhookClient implements AutoCloseable {
@@ -60,7 +65,8 @@ public final class WebhookClient implements AutoCloseable {
     /** More than a sender has requests at once: it limits them itself. */
     private static final int CONNECTIONS = 5_000;
 
-    private static final String MAIL = "mailto";
+    /** The check whether a pooled connection is still open blocks for a millisecond, so busy connections skip it. */
+    private static final TimeValue VALIDATE_AFTER = TimeValue.ofMilliseconds(100);
 
     private final Duration timeout;
     private final InstantSource clock;
@@ -68,34 +74,51 @@ public final class WebhookClient implements AutoCloseable {
     private final CloseableHttpClient http;
     private final ScheduledThreadPoolExecutor deadlines;
     private final @Nullable MailChannel mail;
+    private final boolean proxied;
 
-    /**
-     * @param timeout of a whole attempt
-     * @param allowed networks that may get webhooks besides the public ones, in CIDR notation
-     * @param mail takes what goes to {@code mailto:} addresses; null if no mail server is configured
-     */
+    /** A client that connects directly. */
     public WebhookClient(
             Duration timeout,
             List<String> allowed,
             HostResolver resolver,
             InstantSource clock,
             @Nullable MailChannel mail) {
+        this(timeout, allowed, resolver, clock, mail, null);
+    }
+
+    /**
+     * @param timeout of a whole attempt
+     * @param allowed networks that may get webhooks besides the public ones, in CIDR notation
+     * @param mail takes what goes to {@code mailto:} addresses; null if no mail server is configured
+     * @param proxy null to connect directly
+     */
+    public WebhookClient(
+            Duration timeout,
+            List<String> allowed,
+            HostResolver resolver,
+            InstantSource clock,
+            @Nullable MailChannel mail,
+            @Nullable OutboundProxy proxy) {
         this.mail = mail;
+        this.proxied = proxy != null;
         this.timeout = timeout;
         this.clock = clock;
         this.addresses = new PublicAddresses(resolver, new PublicNetworks(allowed));
         this.deadlines = new ScheduledThreadPoolExecutor(
                 1, Thread.ofPlatform().daemon().name("webhook-deadlines").factory());
         deadlines.setRemoveOnCancelPolicy(true);
-        this.http = HttpClients.custom()
+        HttpClientBuilder builder = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setDnsResolver(addresses)
+                        // With a proxy, the pool resolves only the proxy's name, which may be internal.
+                        .setDnsResolver(proxied ? SystemDefaultDnsResolver.INSTANCE : addresses)
+                        .setConnectionFactory(ResponseHeadLimit.connections())
                         .setPoolConcurrencyPolicy(PoolConcurrencyPolicy.LAX)
                         .setMaxConnPerRoute(CONNECTIONS)
                         .setMaxConnTotal(CONNECTIONS)
                         .setDefaultConnectionConfig(ConnectionConfig.custom()
                                 .setConnectTimeout(Timeout.of(timeout.dividedBy(CONNECT_PART)))
                                 .setSocketTimeout(Timeout.of(timeout))
+                                .setValidateAfterInactivity(VALIDATE_AFTER)
                                 .build())
                         .build())
                 .setDefaultRequestConfig(RequestConfig.custom()
@@ -105,17 +128,20 @@ public final class WebhookClient implements AutoCloseable {
                         .build())
                 .setUserAgent(USER_AGENT)
                 .disableRedirectHandling()
-                .disableAutomaticRetries()
+                .setRetryStrategy(new StaleConnectionRetry())
                 .disableCookieManagement()
                 .disableAuthCaching()
                 .disableContentCompression()
-                .evictIdleConnections(KEEP_ALIVE)
-                .build();
+                .evictIdleConnections(KEEP_ALIVE);
+        if (proxy != null) {
+            proxy.configure(builder);
+        }
+        this.http = builder.build();
     }
 
     /** Never fails: what went wrong is in the result. */
     public WebhookResponse send(WebhookRequest webhook) {
-        if (MAIL.equalsIgnoreCase(webhook.url().getScheme())) {
+        if (WebhookAddress.isMail(webhook.url())) {
             return mail == null
                     ? new WebhookResponse(null, null, "no mail server is configured", false, null, 0)
                     : mail.send(webhook);
@@ -123,6 +149,7 @@ public final class WebhookClient implements AutoCloseable {
         long begin = System.nanoTime();
         long seconds = clock.instant().getEpochSecond();
         var request = new HttpPost(webhook.url());
+        webhook.headers().forEach(request::setHeader);
         request.setHeader("webhook-id", webhook.id().toString());
         request.setHeader("webhook-timestamp", Long.toString(seconds));
         request.setHeader("webhook-signature", Signatures.of(webhook, seconds));
@@ -130,7 +157,8 @@ public final class WebhookClient implements AutoCloseable {
         ScheduledFuture<?> deadline = cancelAfter(timeout, request);
         var context = HttpClientContext.create();
         try {
-            ClassicHttpResponse response = http.executeOpen(null, request, context);
+            HttpHost target = proxied ? OutboundProxy.target(webhook.url(), addresses) : null;
+            ClassicHttpResponse response = http.executeOpen(target, request, context);
             deadline.cancel(false);
             deadline = cancelAfter(BODY_TIMEOUT, request);
             try {
@@ -198,6 +226,10 @@ public final class WebhookClient implements AutoCloseable {
 
     /** What answers on a private address is not shown to merchants. */
     private static boolean isFromPublicAddress(HttpClientContext context) {
+        if (context.getHttpRoute().isTunnelled()) {
+            return PublicNetworks.isPublic(
+                    context.getHttpRoute().getTargetHost().getAddress());
+        }
         EndpointDetails details = context.getEndpointDetails();
         if (details != null && details.getRemoteAddress() instanceof InetSocketAddress remote) {
             InetAddress address = remote.getAddress();
@@ -229,6 +261,8 @@ public final class WebhookClient implements AutoCloseable {
             case UnknownHostException unknown
             when unknown instanceof AddressRefused -> String.valueOf(unknown.getMessage());
             case UnknownHostException unknown -> "the host name cannot be resolved";
+            case OutboundProxy.NoTunnel refused -> String.valueOf(refused.getMessage());
+            case MessageConstraintException large -> "the response headers exceed " + ResponseHeadLimit.KIB + " KiB";
             case SSLException untrusted -> limited("TLS failed: " + untrusted.getMessage());
             case SocketTimeoutException silent -> "no answer in time";
             case ConnectException refused -> "the connection was refused";

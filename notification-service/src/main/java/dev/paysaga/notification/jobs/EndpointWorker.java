@@ -15,6 +15,7 @@ import dev.paysaga.notification.store.SenderStore.Health;
 import dev.paysaga.notification.store.SenderStore.LeasedEndpoint;
 import dev.paysaga.notification.store.SenderStore.Result;
 import dev.paysaga.notification.store.SenderStore.Target;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -263,15 +264,20 @@ final class EndpointWorker implements Runnable {
 
     private WebhookResponse send(DueDelivery delivery, Target target, byte[] body) {
         String url = delivery.url() == null ? target.url() : delivery.url();
-        return WebhookAddress.refusal(url, transport.insecure())
-                .map(refusal -> new WebhookResponse(null, null, "the URL " + refusal, true, null, 0))
-                .orElseGet(() -> transport
-                        .sending()
-                        .send(new WebhookRequest(
-                                WebhookAddress.parse(url, transport.insecure()),
-                                delivery.notificationId(),
-                                body,
-                                target.secrets())));
+        URI address;
+        try {
+            address = WebhookAddress.parse(url, transport.insecure());
+        } catch (IllegalArgumentException refused) {
+            return new WebhookResponse(null, null, "the URL " + refused.getMessage(), true, null, 0);
+        }
+        return transport
+                .sending()
+                .send(new WebhookRequest(
+                        address,
+                        delivery.notificationId(),
+                        body,
+                        target.secrets(),
+                        target.headers().sentTo(address)));
     }
 
     private Completed completed(DueDelivery delivery, Instant begin, WebhookResponse response) {

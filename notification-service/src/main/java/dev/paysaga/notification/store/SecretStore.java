@@ -23,11 +23,13 @@ public final class SecretStore {
 
     private final JdbcClient jdbc;
     private final SecretSeal seal;
+    private final HeaderStore headers;
     private final SecureRandom random = new SecureRandom();
 
-    SecretStore(JdbcClient jdbc, SecretSeal seal) {
+    public SecretStore(JdbcClient jdbc, SecretSeal seal, HeaderStore headers) {
         this.jdbc = jdbc;
         this.seal = seal;
+        this.headers = headers;
     }
 
     /**
@@ -96,7 +98,7 @@ public final class SecretStore {
     }
 
     /**
-     * Encrypts the secrets anew that an older key encrypted.
+     * Re-encrypts the secrets and headers that an older key encrypted.
      *
      * @return how many there were
      */
@@ -119,6 +121,6 @@ public final class SecretStore {
                     .params(seal.seal(seal.open(row.sealed(), row.id()), row.id()), row.id())
                     .update();
         }
-        return old.size();
+        return old.size() + headers.renew();
     }
 }

@@ -3,6 +3,7 @@ package dev.paysaga.notification.store;
 import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.notification.domain.DeliveryStatus;
+import dev.paysaga.notification.domain.EndpointHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -55,7 +56,7 @@ public final class SenderStore {
      * @param body null if the delivery does not wait any more
      * @param secrets newest first
      */
-    public record Target(String url, byte @Nullable [] body, List<byte[]> secrets) {}
+    public record Target(String url, byte @Nullable [] body, List<byte[]> secrets, EndpointHeaders headers) {}
 
     /**
      * The result of an attempt.
@@ -178,19 +179,24 @@ public final class SenderStore {
      * @return empty if the endpoint is no longer leased
      */
     public Optional<Target> target(UUID endpointId, UUID lease, UUID deliveryId) {
-        record Row(String url, byte @Nullable [] body, UUID secretId, byte[] sealed) {}
+        record Row(String url, byte @Nullable [] body, UUID secretId, byte[] sealed, EndpointHeaders headers) {}
         List<Row> found = jdbc.sql("""
-                        select e.url, d.body, s.secret_id, s.sealed
+                        select e.url, d.body, s.secret_id, s.sealed, h.url as headers_url, h.sealed as headers
                           from webhook_endpoints e
                           join webhook_secrets s on s.endpoint_id = e.endpoint_id
                                                 and (s.expires_at is null or s.expires_at > clock_timestamp())
+                          left join webhook_headers h on h.endpoint_id = e.endpoint_id
                           left join webhook_deliveries d on d.delivery_id = ? and d.due_at is not null
                          where e.endpoint_id = ? and e.lease = ?
                          order by s.created_at desc
                         """)
                 .params(deliveryId, endpointId, lease)
-                .query((row, number) ->
-                        new Row(row.getString(1), row.getBytes(2), row.getObject(3, UUID.class), row.getBytes(4)))
+                .query((row, number) -> new Row(
+                        row.getString(1),
+                        row.getBytes(2),
+                        row.getObject(3, UUID.class),
+                        row.getBytes(4),
+                        HeaderStore.read(row, endpointId, seal)))
                 .list();
         return found.isEmpty()
                 ? Optional.empty()
@@ -199,7 +205,8 @@ public final class SenderStore {
                         found.getFirst().body(),
                         found.stream()
                                 .map(row -> seal.open(row.sealed(), row.secretId()))
-                                .toList()));
+                                .toList(),
+                        found.getFirst().headers()));
     }
 
     /**

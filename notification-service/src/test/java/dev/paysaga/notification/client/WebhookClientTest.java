@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests to receivers on loopback. All names are resolved by the tests themselves. */
@@ -304,6 +305,47 @@ class WebhookClientTest {
                     .containsEntry("webhook-id", "01900000-0000-7000-8000-000000000001")
                     .containsEntry("webhook-timestamp", "1798000000")
                     .containsEntry("webhook-signature", "v1,sepHgSRZxjryx6GkFFdK68XRfoAJrWHqwtLTrLpdCUE=");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 9695,",
+        "1, 100000,",
+        "300, 100,",
+        "1, 200000, the response headers exceed 128 KiB",
+        "200, 1000, the response headers exceed 128 KiB"
+    })
+    void response_headers_are_limited_by_their_total_size(int count, int length, String problem) throws Exception {
+        String[] headers =
+                Collections.nCopies(count, "x-policy: " + "x".repeat(length)).toArray(String[]::new);
+
+        assertThat(answer((request, output) -> Receiver.write(output, Receiver.status(200, headers)))
+                        .problem())
+                .isEqualTo(problem);
+    }
+
+    @Test
+    void a_pooled_connection_that_the_receiver_closed_costs_no_attempt() throws Exception {
+        Behaviour closing = (request, output) -> {
+            Receiver.write(output, Receiver.status(200));
+            output.close();
+        };
+        try (Receiver receiver = new Receiver("127.0.0.1", 0, closing);
+                WebhookClient client = client(loopback(), CLOCK)) {
+            for (int i = 0; i < 5; i++) {
+                assertThat(client.send(request(receiver.url())).problem()).isNull();
+            }
+            assertThat(receiver.requests()).hasSize(5);
+        }
+    }
+
+    @Test
+    void a_request_that_fails_on_a_new_connection_is_not_repeated() throws Exception {
+        try (Receiver receiver = new Receiver("127.0.0.1", 0, (request, output) -> output.close());
+                WebhookClient client = client(loopback(), CLOCK)) {
+            assertThat(client.send(request(receiver.url())).problem()).isEqualTo("the connection broke off");
+            assertThat(receiver.requests()).hasSize(1);
         }
     }
 
