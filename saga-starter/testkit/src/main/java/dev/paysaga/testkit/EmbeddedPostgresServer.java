@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,13 +26,53 @@ final class EmbeddedPostgresServer implements PostgresServer.Process {
     private EmbeddedPostgres postgres;
 
     EmbeddedPostgresServer(Map<String, String> settings) {
+        this(settings, newDirectory());
+    }
+
+    private EmbeddedPostgresServer(Map<String, String> settings, Path dataDirectory) {
         this.settings = settings;
+        this.dataDirectory = dataDirectory;
+        this.postgres = boot();
+    }
+
+    private static Path newDirectory() {
         try {
-            this.dataDirectory = Files.createTempDirectory("paysaga-postgres");
+            return Files.createTempDirectory("paysaga-postgres");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.postgres = boot();
+    }
+
+    /** Stops this server to copy its files, because the embedded binaries have no pg_basebackup. */
+    EmbeddedPostgresServer startStandby(String name) {
+        Path copy = newDirectory();
+        try {
+            postgres.close();
+            copyWithoutSlots(copy);
+            Files.createFile(copy.resolve("standby.signal"));
+            Files.writeString(copy.resolve("postgresql.auto.conf"), """
+                    primary_conninfo = 'host=127.0.0.1 port=%d user=postgres dbname=postgres application_name=%s'
+                    primary_slot_name = '%s'
+                    hot_standby_feedback = on
+                    sync_replication_slots = on
+                    """.formatted(port, name, name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        postgres = boot();
+        return new EmbeddedPostgresServer(settings, copy);
+    }
+
+    private void copyWithoutSlots(Path target) throws IOException {
+        Path slots = dataDirectory.resolve("pg_replslot");
+        try (var files = Files.walk(dataDirectory)) {
+            for (Path file : files.skip(1).toList()) {
+                if (file.equals(slots) || !file.startsWith(slots)) {
+                    Files.copy(
+                            file, target.resolve(dataDirectory.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+                }
+            }
+        }
     }
 
     @Override

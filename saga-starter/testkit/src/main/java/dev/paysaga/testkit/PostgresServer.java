@@ -39,7 +39,11 @@ public final class PostgresServer implements AutoCloseable {
 
     private final Process process;
 
-    private PostgresServer(Map<String, String> settings) {
+    private PostgresServer(Process process) {
+        this.process = process;
+    }
+
+    private PostgresServer(ServerKind kind, Map<String, String> settings) {
         var all = new LinkedHashMap<>(Map.of(
                 "wal_level", "logical",
                 "max_connections", "200",
@@ -50,7 +54,7 @@ public final class PostgresServer implements AutoCloseable {
                 // The launcher switches it off, and a killed server would then lose its last commits.
                 "synchronous_commit", "on"));
         all.putAll(settings);
-        this.process = switch (ServerKind.chosen()) {
+        this.process = switch (kind) {
             case EMBEDDED -> new EmbeddedPostgresServer(all);
             case CONTAINERS -> new ContainerPostgresServer(all);
         };
@@ -72,7 +76,31 @@ public final class PostgresServer implements AutoCloseable {
      * @param settings server settings as in {@code postgresql.conf}; they override the defaults of this class
      */
     public static PostgresServer start(Map<String, String> settings) {
-        return new PostgresServer(settings);
+        return new PostgresServer(ServerKind.chosen(), settings);
+    }
+
+    /** Starts a server for one test on this machine, even if other tests use containers. */
+    public static PostgresServer startEmbedded() {
+        return new PostgresServer(ServerKind.EMBEDDED, Map.of());
+    }
+
+    /**
+     * Restarts this server and starts an asynchronous standby of it, which synchronizes failover slots.
+     *
+     * @param name the standby's {@code application_name} and the name of its physical slot
+     * @throws IllegalStateException if this server runs in a container; use {@link #startEmbedded()}
+     */
+    public PostgresServer startStandby(String name) {
+        if (!(process instanceof EmbeddedPostgresServer primary)) {
+            throw new IllegalStateException("A standby needs a primary from startEmbedded()");
+        }
+        administer("select pg_create_physical_replication_slot('" + name + "', true)");
+        return new PostgresServer(primary.startStandby(name));
+    }
+
+    /** Changes a server setting. Sessions apply it shortly after this method returns. */
+    public void set(String setting, String value) {
+        administer("alter system set " + setting + " = '" + value + "'", "select pg_reload_conf()");
     }
 
     /**
