@@ -1,11 +1,15 @@
 package dev.paysaga.saga.relay;
 
+import dev.paysaga.saga.jdbc.SynchronousCommit;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends, by query, every outbox row that may not have been relayed: those of transactions at or above the watermark. This one path
@@ -22,6 +26,8 @@ final class BackFill {
 
     private static final int FETCH_SIZE = 500;
 
+    private static final Duration STANDBYS_CHECKED_EVERY = Duration.ofMillis(100);
+
     /**
      * Ids that are remembered, so that the stream does not send their rows again. The limit bounds memory; receivers drop duplicates.
      */
@@ -29,11 +35,14 @@ final class BackFill {
 
     private final RelayDatabase database;
     private final Publisher publisher;
+    private final ReaderWait waiting;
     private final Set<String> sent = new HashSet<>();
+    private @Nullable Snapshot before;
 
-    BackFill(RelayDatabase database, Publisher publisher) {
+    BackFill(RelayDatabase database, Publisher publisher, ReaderWait waiting) {
         this.database = database;
         this.publisher = publisher;
+        this.waiting = waiting;
     }
 
     /**
@@ -46,11 +55,14 @@ final class BackFill {
     long run() throws SQLException {
         long rows = 0;
         try (Connection connection = database.connect("relay back-fill")) {
+            before = Snapshot.current(connection);
             // The driver uses the fetch size only inside a transaction.
             connection.setAutoCommit(false);
             try (PreparedStatement query = connection.prepareStatement(NOT_PROVEN)) {
                 query.setFetchSize(FETCH_SIZE);
                 try (ResultSet result = query.executeQuery()) {
+                    awaitStandbys();
+                    waiting.begin(ReaderWait.KAFKA);
                     while (result.next()) {
                         OutboxRow row = OutboxRow.read(result);
                         publisher.send(row);
@@ -66,6 +78,29 @@ final class BackFill {
         }
         publisher.awaitAcknowledgements();
         return rows;
+    }
+
+    /** Waits until a failover cannot lose a row of the query's snapshot. For the stream, the server does this. */
+    private void awaitStandbys() throws SQLException {
+        // No time-out: each abandoned wait would occupy a server connection until the standby returns.
+        try (Connection connection = database.connect("relay standbys")) {
+            var standbys = new Standbys(connection);
+            String position = standbys.logPosition();
+            waiting.begin(ReaderWait.SYNCHRONOUS_STANDBY);
+            SynchronousCommit.await(connection);
+            for (String behind = standbys.behind(position); behind != null; behind = standbys.behind(position)) {
+                waiting.begin(behind);
+                if (publisher.isClosed() || Thread.currentThread().isInterrupted()) {
+                    throw new SQLException("The relay stopped while it waited for " + behind);
+                }
+                LockSupport.parkNanos(STANDBYS_CHECKED_EVERY.toNanos());
+            }
+        }
+    }
+
+    /** Whether this transaction was visible to the query. */
+    boolean covers(int transaction) {
+        return before != null && before.sees(transaction);
     }
 
     /** Whether this row, read from the stream, was sent here and acknowledged. */

@@ -55,6 +55,9 @@ final class ChangeStream implements AutoCloseable {
          */
         void row(int transaction, OutboxRow row) throws SQLException;
 
+        /** As {@link #row}, for a row whose table Debezium cannot resolve. */
+        void unreadableRow(int transaction) throws SQLException;
+
         /**
          * Handles a message of {@code pg_logical_emit_message}.
          *
@@ -100,8 +103,9 @@ final class ChangeStream implements AutoCloseable {
                 .build();
     }
 
-    static ChangeStream start(RelayDatabase database, RelayProperties properties, Listener listener) {
-        var stream = new ChangeStream(settings(database, properties), listener);
+    static ChangeStream start(
+            RelayDatabase database, Publication publication, RelayProperties properties, Listener listener) {
+        var stream = new ChangeStream(settings(database, publication, properties), listener);
         Thread.ofPlatform().daemon().name("outbox-relay-engine").start(stream::run);
         return stream;
     }
@@ -115,8 +119,8 @@ final class ChangeStream implements AutoCloseable {
      * Loads classes that the first stream of a process needs, so that a follower takes over faster. Reads the database and changes
      * nothing there.
      */
-    static void warmUp(RelayDatabase database, RelayProperties properties) {
-        Properties settings = settings(database, properties);
+    static void warmUp(RelayDatabase database, Publication publication, RelayProperties properties) {
+        Properties settings = settings(database, publication, properties);
         try {
             var neverRun = new ChangeStream(settings, new NoListener());
             Map<String, String> asText = settings.stringPropertyNames().stream()
@@ -232,7 +236,7 @@ final class ChangeStream implements AutoCloseable {
         }
     }
 
-    private static Properties settings(RelayDatabase database, RelayProperties properties) {
+    private static Properties settings(RelayDatabase database, Publication publication, RelayProperties properties) {
         var settings = new Properties();
         settings.put("name", "paysaga-outbox-relay");
         settings.put("connector.class", OutboxConnector.class.getName());
@@ -246,8 +250,10 @@ final class ChangeStream implements AutoCloseable {
         database.encryption().forEach((name, value) -> settings.put("database." + name, value));
 
         settings.put("plugin.name", "pgoutput");
-        settings.put("slot.name", properties.slotName());
-        settings.put("publication.name", "paysaga_outbox");
+        settings.put("slot.name", publication.slot(properties).name());
+        // Debezium creates the slot if it is dropped right after the relay's check.
+        settings.put("slot.failover", "true");
+        settings.put("publication.name", publication.name());
         settings.put("publication.autocreate.mode", "disabled");
         // In any schema: the publication has no other table, and Debezium skips silently what is not included here.
         settings.put("table.include.list", ".*\\.outbox");
@@ -301,6 +307,11 @@ final class ChangeStream implements AutoCloseable {
 
         @Override
         public void row(int transaction, OutboxRow row) {
+            throw new IllegalStateException("this stream does not run");
+        }
+
+        @Override
+        public void unreadableRow(int transaction) {
             throw new IllegalStateException("this stream does not run");
         }
 

@@ -1,8 +1,6 @@
 package dev.paysaga.saga.relay;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +42,7 @@ final class CommitVisibility {
             return;
         }
         long alarm = System.nanoTime() + ALARM_AFTER.toNanos();
-        Snapshot latest = currentSnapshot();
+        Snapshot latest = Snapshot.current(connection);
         while (!latest.sees(transaction)) {
             if (System.nanoTime() - alarm > 0) {
                 alarm += ALARM_AFTER.toNanos();
@@ -57,16 +55,8 @@ final class CommitVisibility {
                 throw new SQLException("interrupted while waiting for a commit to become visible");
             }
             LockSupport.parkNanos(RETRY_NANOS);
-            latest = currentSnapshot();
+            latest = Snapshot.current(connection);
         }
         snapshot = latest;
-    }
-
-    private Snapshot currentSnapshot() throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement("select pg_current_snapshot()::text");
-                ResultSet row = query.executeQuery()) {
-            row.next();
-            return Snapshot.parse(row.getString(1));
-        }
     }
 }

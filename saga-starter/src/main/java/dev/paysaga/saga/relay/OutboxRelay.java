@@ -42,7 +42,7 @@ public final class OutboxRelay implements SmartLifecycle {
      * Ends the session, and with it the lock, of a process that is frozen: its machine still acknowledges TCP packets. A healthy leader
      * writes a mark every two seconds or more often.
      */
-    private static final String RELEASE_LOCK_IF_SILENT = "set idle_session_timeout = '10s'";
+    static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
     /** Creating a slot waits for all transactions that are open. */
     private static final Duration SLOT_CREATION_TIMEOUT = Duration.ofMinutes(10);
@@ -63,12 +63,12 @@ public final class OutboxRelay implements SmartLifecycle {
     private final CloudEvents cloudEvents;
     private final RelayMetrics metrics;
     private final ProducedTopics topics;
-    private final ReplicationSlot slot;
     private final RelayLag lag = new RelayLag();
 
     private volatile CountDownLatch stopping = new CountDownLatch(0);
     private volatile RelayState state = RelayState.STOPPED;
     private volatile long retainedBytes;
+    private volatile ReaderWait waiting = new ReaderWait();
     private volatile @Nullable String problem;
     private @Nullable Thread supervisor;
 
@@ -77,6 +77,8 @@ public final class OutboxRelay implements SmartLifecycle {
     private boolean warmedUp;
 
     private boolean failedAsLeader;
+
+    private Duration streamTimeout;
 
     /** The database as the relay's role, with the outbox's schema as search path. Null until the schema is known. */
     private @Nullable RelayDatabase inOutboxSchema;
@@ -101,7 +103,7 @@ public final class OutboxRelay implements SmartLifecycle {
         this.cloudEvents = cloudEvents;
         this.metrics = metrics;
         this.topics = topics;
-        this.slot = new ReplicationSlot(properties.slotName());
+        this.streamTimeout = properties.streamTimeout();
     }
 
     /** What this replica does at present. */
@@ -129,6 +131,10 @@ public final class OutboxRelay implements SmartLifecycle {
         return kafka;
     }
 
+    String waitingFor() {
+        return waiting.cause();
+    }
+
     long retainedBytes() {
         return retainedBytes;
     }
@@ -138,8 +144,8 @@ public final class OutboxRelay implements SmartLifecycle {
     public void start() {
         stopping = new CountDownLatch(1);
         state = RelayState.FOLLOWER;
-        try (Connection connection = database.connectWithTimeout("relay slot")) {
-            if (slot.ensure(connection) != ReplicationSlot.Found.HEALTHY) {
+        try (Connection connection = inOutboxSchema().connectWithTimeout("relay slot")) {
+            if (Publication.find(connection).slot(properties).ensure(connection) != ReplicationSlot.Found.HEALTHY) {
                 metrics.slotReplaced();
             }
         } catch (SQLException | IllegalStateException e) {
@@ -181,8 +187,9 @@ public final class OutboxRelay implements SmartLifecycle {
             // A follower has a producer, too, so that it can send at once when it takes over.
             try (Connection connection = inOutboxSchema().connectWithTimeout("relay leader");
                     var publisher = new Publisher(kafka, cloudEvents, topics, metrics.published(), metrics.refused())) {
-                if (awaitLeadership(connection)) {
-                    lead(connection, publisher);
+                Publication publication = Publication.find(connection);
+                if (awaitLeadership(connection, publication)) {
+                    lead(connection, publication, publisher);
                 }
             } catch (Exception | Error e) {
                 // Errors, too: without this thread the service would never relay again, even if the cause is temporary.
@@ -205,11 +212,11 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /** @return false if the relay was stopped before it got the lock */
-    private boolean awaitLeadership(Connection connection) throws SQLException {
+    private boolean awaitLeadership(Connection connection, Publication publication) throws SQLException {
         long began = System.nanoTime();
         long measured = System.nanoTime() - FOLLOWER_MEASURES_LAG_EVERY.toNanos();
         while (!stopped()) {
-            if (tryLock(connection)) {
+            if (tryLock(connection, publication.slot(properties))) {
                 return true;
             }
             state = RelayState.FOLLOWER;
@@ -219,7 +226,7 @@ public final class OutboxRelay implements SmartLifecycle {
             }
             if (!warmedUp) {
                 warmedUp = true;
-                warmUp(inOutboxSchema().at(connection));
+                warmUp(inOutboxSchema().at(connection), publication);
             }
             if (System.nanoTime() - measured >= FOLLOWER_MEASURES_LAG_EVERY.toNanos()) {
                 measured = System.nanoTime();
@@ -231,59 +238,72 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /** On a thread of its own: it has no time-outs as short as those of the supervisor. */
-    private void warmUp(RelayDatabase here) {
+    private void warmUp(RelayDatabase here, Publication publication) {
         Thread.ofPlatform().daemon().name("outbox-relay-warm-up").start(() -> {
             topics.refresh();
-            ChangeStream.warmUp(here, properties);
+            ChangeStream.warmUp(here, publication, properties);
         });
     }
 
-    private void lead(Connection connection, Publisher publisher) throws Exception {
+    private void lead(Connection connection, Publication publication, Publisher publisher) throws Exception {
+        waiting = new ReaderWait();
+        waiting.begin(ReaderWait.DATABASE);
         state = RelayState.STARTING;
         LOG.info("This replica relays the outbox from now on");
         // If the URL names several servers, everything happens on the one that has the lock.
         RelayDatabase here = inOutboxSchema().at(connection);
         RelayDatabase ownerHere = owner.at(connection);
-        prepareSlot(here);
+        new Standbys(connection).requireNamed();
+        ReplicationSlot slot = publication.slot(properties);
+        prepareSlot(here, slot);
         String id = UUID.randomUUID().toString();
         try (Connection stateConnection = ownerHere.connectWithTimeout("relay watermark")) {
             var term = new RelayTerm(
                     id,
                     publisher,
                     new RestoredDatabase(ownerHere),
-                    new BackFill(here, publisher),
+                    new BackFill(here, publisher, waiting),
                     new CommitVisibility(stateConnection),
-                    new Watermark(stateConnection),
+                    new Watermark(stateConnection, publication),
                     lag,
+                    waiting,
                     metrics,
                     properties.watermarkInterval());
-            var stream = ChangeStream.start(here, properties, term);
+            waiting.begin(ReaderWait.STREAM);
+            var stream = ChangeStream.start(here, publication, properties, term);
             try {
-                watch(connection, id, term, stream);
+                watch(connection, slot, id, term, stream);
             } finally {
-                end(stream, publisher, here);
+                end(stream, publisher, here, slot);
                 retainedBytes = 0;
             }
         }
     }
 
     /** Writes marks until the stream or the relay ends. Each mark also proves that the connection with the lock is alive. */
-    private void watch(Connection connection, String id, RelayTerm term, ChangeStream stream) throws Exception {
+    private void watch(Connection connection, ReplicationSlot slot, String id, RelayTerm term, ChangeStream stream)
+            throws Exception {
         try (Statement sql = connection.createStatement()) {
-            sql.execute(RELEASE_LOCK_IF_SILENT);
+            sql.execute("set idle_session_timeout = " + LOCK_TIMEOUT.toMillis());
         }
         long measured = System.nanoTime() - SLOT_MEASURED_EVERY.toNanos();
+        var standbys = new Standbys(connection);
+        String position = standbys.logPosition();
         long marked = System.nanoTime() - RelayTerm.QUIET_INTERVAL.toNanos();
         while (!stopped()) {
             long now = System.nanoTime();
             if (!term.quiet() || now - marked >= RelayTerm.QUIET_INTERVAL.toNanos()) {
                 marked = now;
+                standbys.requireNamed();
                 Watermark.writeMark(connection, id, now);
             }
             if (now - measured >= SLOT_MEASURED_EVERY.toNanos()) {
                 measured = now;
                 retainedBytes = slot.retainedBytes(connection);
+                waiting.streamHeldBackBy(standbys.holdingStreamBack(position));
+                position = standbys.logPosition();
             }
+            requireInput(term);
             if (term.streaming()) {
                 state = RelayState.LEADER;
                 failedAsLeader = false;
@@ -300,22 +320,37 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private void prepareSlot(RelayDatabase here) throws SQLException {
+    /** A healthy stream delivers at least the marks. */
+    private void requireInput(RelayTerm term) {
+        Duration limit = streamTimeout;
+        if (waiting.silence().compareTo(limit) > 0) {
+            // The server may be decoding a long stretch of log without outbox rows, which each new stream would repeat.
+            streamTimeout = limit.multipliedBy(2);
+            throw new IllegalStateException("The replication connection delivered nothing for " + limit.toSeconds()
+                    + " s (saga.relay.stream-timeout)");
+        }
+        if (term.reachedOwnMark()) {
+            streamTimeout = properties.streamTimeout();
+        }
+    }
+
+    private void prepareSlot(RelayDatabase here, ReplicationSlot slot) throws SQLException {
         try (Connection connection = here.connect("relay slot")) {
             connection.setNetworkTimeout(Runnable::run, (int) SLOT_CREATION_TIMEOUT.toMillis());
             slot.terminateReader(connection);
             if (slot.ensure(connection) != ReplicationSlot.Found.HEALTHY) {
                 metrics.slotReplaced();
             }
+            slot.enableFailover(connection, here);
         }
     }
 
-    private void end(ChangeStream stream, Publisher publisher, RelayDatabase here) {
+    private void end(ChangeStream stream, Publisher publisher, RelayDatabase here, ReplicationSlot slot) {
         stream.close();
         try {
             if (!stream.awaitEnd(STOP_TIMEOUT)) {
                 publisher.close();
-                terminateReader(here);
+                terminateReader(here, slot);
                 stream.awaitEnd(STOP_TIMEOUT);
             }
         } catch (InterruptedException e) {
@@ -323,7 +358,7 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private void terminateReader(RelayDatabase here) {
+    private void terminateReader(RelayDatabase here, ReplicationSlot slot) {
         try (Connection connection = here.connectWithTimeout("relay slot")) {
             slot.terminateReader(connection);
         } catch (SQLException e) {
@@ -331,10 +366,10 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private boolean tryLock(Connection connection) throws SQLException {
+    private boolean tryLock(Connection connection, ReplicationSlot slot) throws SQLException {
         try (PreparedStatement lock = connection.prepareStatement("select pg_try_advisory_lock(?, hashtext(?))")) {
             lock.setInt(1, LOCK);
-            lock.setString(2, properties.slotName());
+            lock.setString(2, slot.name());
             try (ResultSet row = lock.executeQuery()) {
                 return row.next() && row.getBoolean(1);
             }

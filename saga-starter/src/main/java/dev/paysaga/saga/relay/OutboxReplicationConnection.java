@@ -100,6 +100,10 @@ final class OutboxReplicationConnection implements ReplicationConnection {
         private void handle(ReplicationMessage message, ReplicationMessageProcessor events)
                 throws SQLException, InterruptedException {
             if (message.isSkippedMessage()) {
+                if (message.getOperation() == Operation.INSERT) {
+                    changes.listener()
+                            .unreadableRow((int) message.getTransactionId().orElseThrow());
+                }
                 return;
             }
             if (message instanceof LogicalDecodingMessage logical) {

@@ -92,6 +92,10 @@ final class Publisher implements AutoCloseable {
         producer.close(Duration.ZERO);
     }
 
+    boolean isClosed() {
+        return closed.getCount() == 0;
+    }
+
     private void throwFailure() {
         @Nullable Exception refusal = failure.get();
         if (refusal != null) {

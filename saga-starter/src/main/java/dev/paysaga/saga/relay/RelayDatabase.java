@@ -125,6 +125,17 @@ final class RelayDatabase {
         return with(Map.of(PGProperty.CURRENT_SCHEMA, searchPath));
     }
 
+    /** The same database, for commands of the replication protocol. */
+    RelayDatabase forReplication() {
+        return with(Map.of(
+                PGProperty.REPLICATION,
+                "database",
+                PGProperty.ASSUME_MIN_SERVER_VERSION,
+                "10",
+                PGProperty.PREFER_QUERY_MODE,
+                "simple"));
+    }
+
     private RelayDatabase with(Map<PGProperty, String> changes) {
         var changed = new Properties();
         changed.putAll(settings);
@@ -143,10 +154,8 @@ final class RelayDatabase {
         // If an option is given twice, the server takes the last one.
         PGProperty.OPTIONS.set(
                 properties, (settings.getProperty(PGProperty.OPTIONS.getName(), "") + " " + KEEPALIVE_OPTIONS).strip());
-        if (host().contains(",")) {
-            // Lock, slot and state are on the primary; a standby may answer first.
-            PGProperty.TARGET_SERVER_TYPE.set(properties, "primary");
-        }
+        // Lock, slot and state belong on the primary. A slot created on a standby would block slot synchronization.
+        PGProperty.TARGET_SERVER_TYPE.set(properties, "primary");
         return DriverManager.getConnection(URL_WITHOUT_PARAMETERS, properties);
     }
 

@@ -32,8 +32,8 @@ final class RelayHealth implements HealthIndicator {
         } else if (late) {
             health.withDetail(
                     "reason",
-                    state == RelayState.LEADER
-                            ? "Kafka has not acknowledged for a while"
+                    state == RelayState.LEADER || state == RelayState.STARTING
+                            ? "waiting for " + relay.waitingFor()
                             : "no replica relays the outbox");
         }
         return health.build();

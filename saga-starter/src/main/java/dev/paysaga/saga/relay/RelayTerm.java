@@ -51,6 +51,7 @@ final class RelayTerm implements ChangeStream.Listener {
     private final CommitVisibility visibility;
     private final Watermark watermark;
     private final RelayLag lag;
+    private final ReaderWait waiting;
     private final RelayMetrics metrics;
     private final Duration untilNextMark;
 
@@ -61,6 +62,7 @@ final class RelayTerm implements ChangeStream.Listener {
     private volatile boolean rowsCame = true;
 
     private volatile boolean quiet;
+    private volatile boolean reachedOwnMark;
 
     /** When the back-fill ended; marks written later are behind all its rows in the log. 0 before. */
     private volatile long backFilledAt;
@@ -74,6 +76,7 @@ final class RelayTerm implements ChangeStream.Listener {
             CommitVisibility visibility,
             Watermark watermark,
             RelayLag lag,
+            ReaderWait waiting,
             RelayMetrics metrics,
             Duration untilNextMark) {
         this.id = id;
@@ -83,6 +86,7 @@ final class RelayTerm implements ChangeStream.Listener {
         this.visibility = visibility;
         this.watermark = watermark;
         this.lag = lag;
+        this.waiting = waiting;
         this.metrics = metrics;
         this.untilNextMark = untilNextMark;
     }
@@ -98,6 +102,19 @@ final class RelayTerm implements ChangeStream.Listener {
                 sendCollected();
             }
         }
+        waiting.begin(ReaderWait.STREAM);
+    }
+
+    /** Ends the term before a mark can pass over the row. The next term's back-fill sends it. */
+    @Override
+    public void unreadableRow(int transaction) throws SQLException {
+        backFillOnce();
+        if (!backFill.covers(transaction)) {
+            throw new IllegalStateException(
+                    "Debezium could not resolve the table of an inserted row. The publication must"
+                            + " contain only the outbox, with publish_via_partition_root = true");
+        }
+        waiting.begin(ReaderWait.STREAM);
     }
 
     @Override
@@ -112,6 +129,7 @@ final class RelayTerm implements ChangeStream.Listener {
             return false;
         }
         sendCollected();
+        waiting.begin(ReaderWait.STREAM);
         return true;
     }
 
@@ -119,7 +137,9 @@ final class RelayTerm implements ChangeStream.Listener {
     private void sendCollected() throws SQLException {
         long began = System.nanoTime();
         for (CollectedRow next = collected.poll(); next != null; next = collected.poll()) {
+            waiting.begin(ReaderWait.SYNCHRONOUS_STANDBY);
             visibility.awaitVisible(next.transaction());
+            waiting.begin(ReaderWait.KAFKA);
             publisher.send(next.row());
             watermark.rowsRelayed();
         }
@@ -131,18 +151,25 @@ final class RelayTerm implements ChangeStream.Listener {
     public boolean message(String prefix, byte[] content) throws SQLException {
         backFillOnce();
         @Nullable Mark mark = ownMark(prefix, content);
-        if (mark == null) {
-            return false;
+        if (mark != null) {
+            sendCollected();
+            waiting.begin(ReaderWait.KAFKA);
+            publisher.awaitAcknowledgements();
+            waiting.begin(ReaderWait.DATABASE);
+            reached(mark);
         }
-        sendCollected();
-        publisher.awaitAcknowledgements();
-        reached(mark);
-        return true;
+        waiting.begin(ReaderWait.STREAM);
+        return mark != null;
     }
 
     /** Whether a mark has proven that everything is relayed, and no row has come since: the next mark has time. */
     boolean quiet() {
         return quiet;
+    }
+
+    /** Whether the stream has caught up with the beginning of this term. */
+    boolean reachedOwnMark() {
+        return reachedOwnMark;
     }
 
     /** Whether the back-fill is done and rows of the stream are sent. */
@@ -155,6 +182,7 @@ final class RelayTerm implements ChangeStream.Listener {
         if (streaming()) {
             return;
         }
+        waiting.begin(ReaderWait.DATABASE);
         restored.resetImpossibleWatermark();
         long rows = backFill.run();
         if (rows > 0) {
@@ -168,6 +196,7 @@ final class RelayTerm implements ChangeStream.Listener {
 
     private void reached(Mark mark) throws SQLException {
         watermark.reached(mark);
+        reachedOwnMark = true;
         quiet = !rowsCame;
         rowsCame = false;
         lag.provenUpTo(mark.nanos(), quiet ? untilNextMark.plus(QUIET_INTERVAL) : untilNextMark);

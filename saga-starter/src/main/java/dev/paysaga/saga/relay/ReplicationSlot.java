@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLState;
 import org.slf4j.Logger;
@@ -14,17 +15,24 @@ final class ReplicationSlot {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlot.class);
 
-    /** The column invalidation_reason exists since PostgreSQL 17. Read through jsonb it is null in older versions. */
+    /** The columns invalidation_reason and failover exist since PostgreSQL 17. Read through jsonb, they are null before. */
     private static final String STATE = """
             select plugin, database = current_database() as here, active_pid,
-                   coalesce(to_jsonb(slot) ->> 'invalidation_reason', case wal_status when 'lost' then 'lost' end) as lost
+                   coalesce(to_jsonb(slot) ->> 'invalidation_reason', case wal_status when 'lost' then 'lost' end) as lost,
+                   to_jsonb(slot) ->> 'failover' = 'false' as lacks_failover
             from pg_replication_slots slot where slot_name = ?
             """;
+
+    private static final int FAILOVER_SLOTS_SINCE = 17;
 
     private final String name;
 
     ReplicationSlot(String name) {
         this.name = name;
+    }
+
+    String name() {
+        return name;
     }
 
     /** State of the slot before {@link #ensure}. */
@@ -77,6 +85,23 @@ final class ReplicationSlot {
         }
     }
 
+    /**
+     * Turns an existing slot into a failover slot, the only kind that {@code synchronized_standby_slots} holds back. The slot must have
+     * no reader.
+     */
+    void enableFailover(Connection connection, RelayDatabase database) throws SQLException {
+        State state = state(connection);
+        if (state == null || !state.lacksFailover()) {
+            return;
+        }
+        // There is no SQL function for this.
+        try (Connection replication = database.forReplication().connectWithTimeout("relay slot");
+                Statement command = replication.createStatement()) {
+            command.execute("ALTER_REPLICATION_SLOT \"" + name + "\" (FAILOVER true)");
+        }
+        LOG.info("Enabled failover for the replication slot {}", name);
+    }
+
     /** Bytes of write-ahead log the server keeps because of this slot; 0 if there is no slot. */
     long retainedBytes(Connection connection) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(
@@ -94,7 +119,8 @@ final class ReplicationSlot {
             query.setString(1, name);
             try (ResultSet row = query.executeQuery()) {
                 return row.next()
-                        ? new State(row.getString(1), row.getBoolean(2), row.getInt(3), row.getString(4))
+                        ? new State(
+                                row.getString(1), row.getBoolean(2), row.getInt(3), row.getString(4), row.getBoolean(5))
                         : null;
             }
         }
@@ -116,8 +142,10 @@ final class ReplicationSlot {
     }
 
     private void create(Connection connection) throws SQLException {
-        try (PreparedStatement create =
-                connection.prepareStatement("select pg_create_logical_replication_slot(?, 'pgoutput')")) {
+        String failover =
+                connection.getMetaData().getDatabaseMajorVersion() >= FAILOVER_SLOTS_SINCE ? ", failover => true" : "";
+        try (PreparedStatement create = connection.prepareStatement(
+                "select pg_create_logical_replication_slot(?, 'pgoutput'" + failover + ")")) {
             create.setString(1, name);
             create.execute();
             LOG.info("Created the replication slot {}", name);
@@ -144,5 +172,6 @@ final class ReplicationSlot {
             @Nullable String plugin,
             boolean here,
             int activePid,
-            @Nullable String lost) {}
+            @Nullable String lost,
+            boolean lacksFailover) {}
 }

@@ -1,5 +1,9 @@
 package dev.paysaga.saga.relay;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -11,6 +15,14 @@ import java.util.stream.Collectors;
  * @param running the ids below it whose transactions had not ended, as seen by other sessions
  */
 record Snapshot(long next, Set<Long> running) {
+
+    static Snapshot current(Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("select pg_current_snapshot()::text");
+                ResultSet row = query.executeQuery()) {
+            row.next();
+            return parse(row.getString(1));
+        }
+    }
 
     /** @param text as {@code xmin:xmax:xip,…}, with 64-bit ids */
     static Snapshot parse(String text) {

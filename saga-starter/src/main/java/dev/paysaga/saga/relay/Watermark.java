@@ -32,6 +32,7 @@ final class Watermark {
     private static final long REWRITE_AFTER_IDS = 1_000_000;
 
     private final Connection connection;
+    private final Publication publication;
     private long stored = -1;
 
     /** Whether rows may have been relayed that the stored watermark does not cover. Unknown at first, so true. */
@@ -41,8 +42,9 @@ final class Watermark {
      * @param connection of the application's role, which owns the state: the relay's role cannot write. Not from the service's pool, so
      *     that relaying does not wait for requests
      */
-    Watermark(Connection connection) {
+    Watermark(Connection connection, Publication publication) {
         this.connection = connection;
+        this.publication = publication;
     }
 
     /**
@@ -77,6 +79,7 @@ final class Watermark {
 
     /** Raises the watermark to a mark that the stream has delivered, if rows were relayed since the last time. */
     void reached(Mark mark) throws SQLException {
+        publication.requireUnchanged(connection);
         boolean provesMore = behind && mark.xmin() > stored || mark.xmin() > stored + REWRITE_AFTER_IDS;
         if (!provesMore) {
             return;

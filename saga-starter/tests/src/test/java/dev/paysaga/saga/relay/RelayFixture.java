@@ -1,5 +1,6 @@
 package dev.paysaga.saga.relay;
 
+import static dev.paysaga.saga.relay.RelayFixture.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -30,6 +31,7 @@ final class RelayFixture implements AutoCloseable {
     final String topic = "outbox-" + UUID.randomUUID();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final List<OutboxRelay> relays = new ArrayList<>();
+    Duration streamTimeout = Duration.ofSeconds(30);
 
     RelayFixture() {
         this(PostgresServer.shared(), KafkaBroker.shared());
@@ -90,7 +92,9 @@ final class RelayFixture implements AutoCloseable {
                 Duration.ofMillis(10),
                 1,
                 Duration.ofMillis(500),
-                Duration.ofSeconds(10));
+                Duration.ofSeconds(10),
+                streamTimeout,
+                null);
         var relayDatabase = new RelayDatabase(url, database.relayUsername(), database.relayPassword());
         var relay = new OutboxRelay(
                 relayDatabase,
@@ -114,6 +118,14 @@ final class RelayFixture implements AutoCloseable {
         OutboxRelay relay = startRelay();
         soon().until(() -> relay.state() == RelayState.LEADER);
         return relay;
+    }
+
+    /** The reason that health reports as soon as the relay lags at all. */
+    static String reason(OutboxRelay relay) {
+        var properties =
+                new RelayProperties(true, "any", "", "any", Duration.ZERO, 1, Duration.ofMillis(500), Duration.ZERO);
+        return String.valueOf(
+                new RelayHealth(relay, properties).health().getDetails().get("reason"));
     }
 
     /** Commits this many rows for one key in one transaction. */

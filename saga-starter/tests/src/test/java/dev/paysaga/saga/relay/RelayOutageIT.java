@@ -62,6 +62,7 @@ final class RelayOutageIT {
                 load.awaitWritten(600);
                 soon().until(() -> health.health().getStatus().equals(Status.DOWN));
                 assertThat(health.health().getDetails()).containsKey("reason");
+                soon().until(() -> RelayFixture.reason(relay).contains("Kafka"));
                 assertThat(relay.state()).isEqualTo(RelayState.LEADER);
                 broker.restart();
                 load.finish();

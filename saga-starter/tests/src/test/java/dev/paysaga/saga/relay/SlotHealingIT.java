@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresServer;
+import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -174,6 +175,76 @@ final class SlotHealingIT {
 
             outbox.startLeader();
 
+            assertNothingMissing(outbox);
+        }
+    }
+
+    @Test
+    void an_existing_slot_becomes_a_failover_slot_without_being_replaced() {
+        try (var outbox = new RelayFixture()) {
+            createSlot(outbox);
+
+            outbox.startLeader();
+
+            assertThat(outbox.slot("failover")).isTrue();
+            assertThat(outbox.meters.counter("paysaga.outbox.slots.replaced").count())
+                    .isZero();
+        }
+    }
+
+    /** A standby's copy of a slot is temporary until it has caught up. */
+    @Test
+    void a_temporary_slot_is_replaced() throws SQLException {
+        try (var outbox = new RelayFixture();
+                var session = new RelayDatabase(
+                                outbox.database.url(), outbox.database.relayUsername(), outbox.database.relayPassword())
+                        .connect("test");
+                var sql = session.createStatement()) {
+            sql.execute(
+                    "select pg_create_logical_replication_slot('" + outbox.database.name() + "', 'pgoutput', true)");
+            outbox.append("before", 10);
+
+            outbox.startLeader();
+
+            assertNothingMissing(outbox);
+            assertThat(outbox.slot("failover and not temporary")).isTrue();
+        }
+    }
+
+    @Test
+    void rows_written_while_the_publication_lacks_the_outbox_are_not_passed_over() {
+        try (var outbox = new RelayFixture()) {
+            OutboxRelay relay = outbox.startLeader();
+            outbox.jdbc
+                    .sql("alter publication paysaga_outbox drop table outbox")
+                    .update();
+            outbox.append("unpublished", 10);
+
+            soon().until(() -> outbox.isQuiet() || RelayFixture.reason(relay).contains("publication"));
+            assertThat(outbox.isQuiet()).isFalse();
+
+            outbox.jdbc
+                    .sql("alter publication paysaga_outbox add table outbox"
+                            + " (id, aggregate_id, event_type, topic, payload, headers, created_at)")
+                    .update();
+            assertNothingMissing(outbox);
+        }
+    }
+
+    /** Debezium resolves only tables named outbox, and this publication names the partition. */
+    @Test
+    void a_row_whose_table_debezium_cannot_resolve_is_not_passed_over() {
+        try (var outbox = new RelayFixture()) {
+            outbox.startLeader();
+            outbox.jdbc.sql("""
+                    alter publication paysaga_outbox set table outbox;
+                    alter publication paysaga_outbox set (publish_via_partition_root = false)
+                    """).update();
+            outbox.append("first", 1);
+            assertNothingMissing(outbox);
+
+            // The change of the publication has ended the first term. This row meets the stream of the second.
+            outbox.append("second", 1);
             assertNothingMissing(outbox);
         }
     }
