@@ -17,7 +17,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -63,13 +62,12 @@ public final class LaneDataSourceAutoConfiguration {
     }
 
     private static HikariDataSource pool(JdbcConnectionDetails details, Environment environment) {
-        HikariDataSource pool = DataSourceBuilder.create()
-                .type(HikariDataSource.class)
-                .url(details.getJdbcUrl())
-                .username(details.getUsername())
-                .password(details.getPassword())
-                .driverClassName(details.getDriverClassName())
-                .build();
+        HikariDataSource pool = new ReplicatedCommitPool();
+        pool.setJdbcUrl(details.getJdbcUrl());
+        pool.setUsername(details.getUsername());
+        pool.setPassword(details.getPassword());
+        pool.setDriverClassName(details.getDriverClassName());
+        pool.setExceptionOverride(new ReadOnlyEviction());
         pool.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
         Binder.get(environment).bind("spring.datasource.hikari", Bindable.ofInstance(pool));
         Duration idle = idleTransactionTimeout(environment);
@@ -79,6 +77,8 @@ public final class LaneDataSourceAutoConfiguration {
         // statement waits for the locks of an idle transaction.
         connection.putIfAbsent("socketTimeout", Long.toString(SOCKET_TIMEOUT_FACTOR * Math.max(1, idle.toSeconds())));
         connection.putIfAbsent("tcpKeepAlive", "true");
+        // The driver's default accepts a standby, such as the former primary after a failover.
+        connection.putIfAbsent("targetServerType", "primary");
         return pool;
     }
 

@@ -2,7 +2,9 @@ package dev.paysaga.saga.idempotency;
 
 import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.jdbc.RoundTrip.RowsAreMissing;
+import dev.paysaga.saga.jdbc.SynchronousCommit;
 import java.sql.Array;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -80,6 +82,11 @@ final class KeyStore {
             return new Claim.OtherRequest();
         }
         if (row.response() != null) {
+            // The first request may have lost its session while its commit waited for the standby.
+            operations.execute((Connection connection) -> {
+                SynchronousCommit.await(connection);
+                return true;
+            });
             return new Claim.Finished(row.response());
         }
         if (row.abandoned()) {

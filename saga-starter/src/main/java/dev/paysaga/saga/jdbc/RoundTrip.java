@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.SqlTypeValue;
 import org.springframework.jdbc.core.StatementCreatorUtils;
@@ -72,6 +73,10 @@ public final class RoundTrip {
             @Nullable Object[] parameters,
             Answer answer,
             @Nullable Expected expected) {
+
+        boolean hasCallback() {
+            return expected == null && !answer.equals(Answer.NONE);
+        }
 
         /** As a statement that fails where this one's answer would be refused. */
         Step refusing() {
@@ -167,6 +172,9 @@ public final class RoundTrip {
     /**
      * Sends the last statements of the caller's transaction. If {@link RoundTripTransactions} has begun it, they wait for its commit and
      * travel with it, which then throws what {@link #send} would have thrown. Otherwise they are sent at once.
+     *
+     * <p>The commit takes a round trip of its own if there is a query, a time-out, or a transaction synchronization other than
+     * {@link dev.paysaga.saga.AfterCommit}.
      */
     public void sendWithCommit() {
         if (!afterwards.isEmpty() || !RoundTripTransactions.sendWithCommit(this)) {
@@ -176,6 +184,16 @@ public final class RoundTrip {
 
     boolean goesTo(DataSource dataSource) {
         return jdbc instanceof JdbcAccessor known && dataSource.equals(known.getDataSource());
+    }
+
+    /**
+     * Whether the commit may be the last statement. Callbacks would run after it and could not prevent it. A time-out would cancel its
+     * wait for a synchronous standby.
+     */
+    boolean canCommit() {
+        return afterwards.isEmpty()
+                && steps.stream().noneMatch(Step::hasCallback)
+                && !(jdbc instanceof JdbcTemplate template && template.getQueryTimeout() > 0);
     }
 
     /** Executes the statements and commits, unless one of them fails or does not change what was expected. */
@@ -214,6 +232,8 @@ public final class RoundTrip {
                                     statement, index++, SqlTypeValue.TYPE_UNKNOWN, parameter);
                         }
                     }
+                    // A row limit of the template would hide rows that a change returns.
+                    statement.setMaxRows(0);
                     statement.execute();
                     for (Step step : sent) {
                         step.answer().read(statement);

@@ -1,8 +1,10 @@
 package dev.paysaga.saga.jdbc;
 
+import dev.paysaga.saga.AfterCommit;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -37,6 +39,10 @@ public final class RoundTripTransactions extends JdbcTransactionManager {
             this.connection = TransactionSynchronizationManager.getResource(dataSource);
         }
 
+        boolean hasTimeout() {
+            return connection instanceof ConnectionHolder holder && holder.hasTimeout();
+        }
+
         /** False while another transaction of this thread has suspended it. */
         boolean isActive() {
             return Objects.equals(connection, TransactionSynchronizationManager.getResource(dataSource));
@@ -68,7 +74,7 @@ public final class RoundTripTransactions extends JdbcTransactionManager {
     /** Returns false if the transaction, if there is one, was not begun by this class: then the caller has to send. */
     static boolean sendWithCommit(RoundTrip trip) {
         Begun current = CURRENT.get();
-        if (current == null || !current.isActive() || !trip.goesTo(current.dataSource)) {
+        if (current == null || !current.isActive() || !trip.goesTo(current.dataSource) || hasOtherSynchronizations()) {
             return false;
         }
         sendWaiting();
@@ -92,13 +98,31 @@ public final class RoundTripTransactions extends JdbcTransactionManager {
         CURRENT.set(new Begun(CURRENT.get(), obtainDataSource()));
     }
 
+    /** They may read what waits for the commit. */
+    private static boolean hasOtherSynchronizations() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.getSynchronizations().stream()
+                        .anyMatch(synchronization -> synchronization.getClass().getNestHost() != AfterCommit.class);
+    }
+
+    @Override
+    protected void prepareForCommit(DefaultTransactionStatus status) {
+        if (hasOtherSynchronizations()) {
+            sendWaiting();
+        }
+    }
+
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
         Begun current = CURRENT.get();
         if (current != null && current.last != null) {
             RoundTrip last = current.last;
             current.last = null;
-            last.sendAndCommit();
+            if (last.canCommit() && !current.hasTimeout()) {
+                last.sendAndCommit();
+            } else {
+                last.send();
+            }
         }
         super.doCommit(status); // the driver sends nothing if it is committed
     }

@@ -74,7 +74,7 @@ final class Problems {
             case TransientDataAccessException outage -> unavailable(outage, request);
             case RecoverableDataAccessException outage -> unavailable(outage, request);
             case DataAccessResourceFailureException outage -> unavailable(outage, request);
-            case UncategorizedSQLException outage when isEndedByServer(outage) -> unavailable(outage, request);
+            case UncategorizedSQLException outage when isTemporary(outage) -> unavailable(outage, request);
             case CannotCreateTransactionException outage -> unavailable(outage, request);
             case TransactionSystemException outage -> unavailable(outage, request);
             case RegistryUnavailable outage -> unavailable(outage, request);
@@ -85,10 +85,13 @@ final class Problems {
         };
     }
 
-    /** PostgreSQL ends sessions that are idle in a transaction (25P03), such as those of a replica that was paused. */
-    private static boolean isEndedByServer(UncategorizedSQLException thrown) {
+    /**
+     * PostgreSQL ends sessions that are idle in a transaction (25P03), such as those of a replica that was paused. A former primary
+     * refuses writes (25006).
+     */
+    private static boolean isTemporary(UncategorizedSQLException thrown) {
         SQLException reason = thrown.getSQLException();
-        return reason != null && "25P03".equals(reason.getSQLState());
+        return reason != null && ("25P03".equals(reason.getSQLState()) || "25006".equals(reason.getSQLState()));
     }
 
     /** The problem of a status, for errors of the server below Spring MVC. */

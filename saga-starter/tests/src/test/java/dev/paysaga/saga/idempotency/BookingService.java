@@ -128,6 +128,7 @@ final class BookingService implements AutoCloseable {
 
     @SpringBootConfiguration
     @ImportAutoConfiguration({
+        dev.paysaga.saga.datasource.LaneDataSourceAutoConfiguration.class,
         org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration.class,
         org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration.class,
         org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration.class,

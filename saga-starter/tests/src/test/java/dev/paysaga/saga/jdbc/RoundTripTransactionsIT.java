@@ -11,11 +11,15 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Statements that travel with the commit of their transaction. */
@@ -143,6 +147,77 @@ final class RoundTripTransactionsIT {
         });
         var other = new JdbcTransactionManager(jdbc.getDataSource()) {};
         assertThat(RoundTripTransactions.like(other)).isSameAs(other);
+    }
+
+    @Test
+    void a_row_callback_that_throws_prevents_the_commit() {
+        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
+                    RoundTrip trip = last("insert into shelves values (?, 1)", 1, "tea");
+                    trip.query(
+                            row -> {
+                                throw new IllegalStateException("stale version");
+                            },
+                            "select 1");
+                    trip.sendWithCommit();
+                }))
+                .hasMessage("stale version");
+
+        assertThat(units("tea")).isEmpty();
+    }
+
+    @Test
+    void synchronizations_see_them_before_the_commit() {
+        var seen = new ArrayList<Integer>();
+        transaction.executeWithoutResult(status -> {
+            last("insert into shelves values (?, 1)", 1, "tea").sendWithCommit();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    seen.addAll(units("tea"));
+                    last("insert into shelves values (?, 2)", 1, "cup").sendWithCommit();
+                    seen.addAll(units("cup"));
+                }
+            });
+        });
+
+        assertThat(seen).containsExactly(1, 2);
+    }
+
+    /** A time-out cancels the statement, and with it the commit's wait for a synchronous standby. */
+    @ParameterizedTest
+    @CsvSource({"-1, -1, commit", "600, -1, COMMIT", "-1, 600, COMMIT"})
+    void with_a_time_out_the_driver_commits_separately(int ofTransaction, int ofQuery, String commit) {
+        // The driver spells its own commit in capitals.
+        jdbc.execute("""
+                create table commits (query text);
+                create function record_commit() returns trigger language plpgsql as
+                    'begin insert into commits values (current_query()); return null; end';
+                create constraint trigger at_commit after insert on shelves deferrable initially deferred
+                    for each row execute function record_commit()
+                """);
+        transaction.setTimeout(ofTransaction);
+        jdbc.setQueryTimeout(ofQuery);
+
+        transaction.executeWithoutResult(status -> {
+            AfterCommit.run(() -> {});
+            last("insert into shelves values (?, 1)", 1, "tea").sendWithCommit();
+        });
+
+        assertThat(jdbc.queryForList("select query from commits", String.class)).containsExactly(commit);
+    }
+
+    @Test
+    void the_row_limit_of_a_template_does_not_apply() {
+        var inserted = new ArrayList<String>();
+        jdbc.setMaxRows(50);
+        var trip = new RoundTrip(jdbc);
+        trip.query(
+                row -> inserted.add(row.getString(1)),
+                "insert into shelves select n, 1 from generate_series(1, 60) n returning sku");
+
+        trip.send();
+
+        assertThat(inserted).hasSize(60);
     }
 
     private RoundTrip last(String sql, int rows, String sku) {

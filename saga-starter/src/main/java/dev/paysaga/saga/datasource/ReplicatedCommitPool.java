@@ -1,0 +1,62 @@
+package dev.paysaga.saga.datasource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.paysaga.saga.jdbc.SynchronousCommit;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+
+/** A pool whose commits wait again if their wait for a synchronous standby was canceled. PostgreSQL reports those as successful. */
+final class ReplicatedCommitPool extends HikariDataSource {
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        Connection pooled = super.getConnection();
+        return intercept(Connection.class, pooled, (method, result) -> {
+            if (result instanceof Statement statement) {
+                return checked(method.getReturnType(), statement, pooled);
+            }
+            if (method.getName().equals("commit") && SynchronousCommit.wasCanceled(pooled.getWarnings())) {
+                SynchronousCommit.await(pooled);
+            }
+            return result;
+        });
+    }
+
+    /** A statement commits in auto-commit mode, or if its SQL ends with {@code commit}. */
+    private static Object checked(Class<?> type, Statement statement, Connection connection) {
+        return intercept(type, statement, (method, result) -> {
+            if (method.getName().startsWith("execute") && SynchronousCommit.wasCanceled(statement.getWarnings())) {
+                SynchronousCommit.await(connection);
+            }
+            return result;
+        });
+    }
+
+    private static <T> T intercept(Class<T> type, Object target, AfterCall after) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("equals")) {
+                return proxy == arguments[0];
+            }
+            try {
+                return after.apply(method, method.invoke(target, arguments));
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        };
+        return type.cast(
+                Proxy.newProxyInstance(ReplicatedCommitPool.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @FunctionalInterface
+    private interface AfterCall {
+
+        @Nullable
+        Object apply(Method method, @Nullable Object result) throws SQLException;
+    }
+}
