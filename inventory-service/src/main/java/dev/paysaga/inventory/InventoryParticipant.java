@@ -80,10 +80,7 @@ final class InventoryParticipant implements Participant<LockedStock> {
     public List<SpecificRecord> react(ReceivedEvent event, LockedStock stock) {
         LockRequest request = lockRequest(event.body());
         Reservation now = stock.reservation(request.orderId(), request.merchantId());
-        Shelves shelves = stock.shelves(
-                now.merchantId(),
-                Stream.concat(request.skus().stream(), now.units().skus().stream())
-                        .collect(Collectors.toSet()));
+        Shelves shelves = shelves(request, now, stock);
         Decision decision = decide(event.body(), now, stock.restocks(now.orderId()), shelves);
         stock.record(event.id(), event.cause(), now, decision);
         return decision.events();
@@ -106,7 +103,14 @@ final class InventoryParticipant implements Participant<LockedStock> {
         AfterCommit.run(() -> metrics.count(stock));
     }
 
-    private static Decision decide(SpecificRecord event, Reservation now, Restocks restocks, Shelves shelves) {
+    static Shelves shelves(LockRequest request, Reservation now, LockedStock stock) {
+        return stock.shelves(
+                now.merchantId(),
+                Stream.concat(request.skus().stream(), now.units().skus().stream())
+                        .collect(Collectors.toSet()));
+    }
+
+    static Decision decide(SpecificRecord event, Reservation now, Restocks restocks, Shelves shelves) {
         return switch (event) {
             case OrderPlaced placed -> Reactions.on(placed, now, shelves);
             case OrderConfirmed confirmed -> Reactions.on(confirmed, now, shelves);
@@ -121,7 +125,7 @@ final class InventoryParticipant implements Participant<LockedStock> {
         return events.stream().map(event -> lockRequest(event.body())).toList();
     }
 
-    private static LockRequest lockRequest(SpecificRecord event) {
+    static LockRequest lockRequest(SpecificRecord event) {
         return switch (event) {
             case OrderPlaced e -> new LockRequest(e.getOrderId(), e.getMerchantId(), ordered(e), false);
             case OrderConfirmed e -> new LockRequest(e.getOrderId(), e.getMerchantId(), Set.of(), false);

@@ -1,11 +1,15 @@
 package dev.paysaga.console;
 
 import dev.paysaga.saga.inbox.kafka.IdlePartitions;
+import dev.paysaga.saga.recovery.TopicReader;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.IsolationLevel;
@@ -44,6 +48,19 @@ class Recorders {
     private static final int FETCH_MAX_WAIT_MS = 1_000;
 
     private final Map<String, IdlePartitions> idle = new ConcurrentHashMap<>();
+    private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
+
+    private record Recorder(
+            Map<String, Object> settings, Collection<String> topics, BatchMessageListener<byte[], byte[]> action) {}
+
+    /** Records all events from this time on again. The consumer groups stay where they are. */
+    void readAgain(Instant since) {
+        for (Recorder recorder : recorders) {
+            try (var reader = new TopicReader(recorder.settings())) {
+                reader.read(recorder.topics(), since, recorder.action()::onMessage);
+            }
+        }
+    }
 
     /**
      * Commits the position behind a transaction marker at the end of a partition. Otherwise reconciliation would wait for an
@@ -72,6 +89,7 @@ class Recorders {
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_COMMITTED.toString());
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
+        recorders.add(new Recorder(settings, topics, action));
         var properties = new ContainerProperties(topics.toArray(String[]::new));
         properties.setGroupId(group);
         properties.setAckMode(AckMode.TIME);

@@ -74,11 +74,13 @@ final class OrderParticipant implements Participant<LockedOrders> {
 
     private final OrderStore store;
     private final OrderWriter writer;
+    private final OrderRecovery recovery;
     private final OrderValidator validator;
 
-    OrderParticipant(OrderStore store, OrderWriter writer, OrderValidator validator) {
+    OrderParticipant(OrderStore store, OrderWriter writer, OrderRecovery recovery, OrderValidator validator) {
         this.store = store;
         this.writer = writer;
+        this.recovery = recovery;
         this.validator = validator;
     }
 
@@ -170,7 +172,7 @@ final class OrderParticipant implements Participant<LockedOrders> {
             case Valid<Terms>(Terms terms) -> {
                 var taken = orders.find(terms.number());
                 if (taken.isPresent()) {
-                    yield Reactions.placeAgain(terms, taken.get()) instanceof Outcome.Refused refused
+                    yield recovery.placeAgain(terms, taken.get()) instanceof Outcome.Refused refused
                             ? List.of(Reactions.reject(requested, refused))
                             : List.of();
                 }

@@ -4,9 +4,15 @@ import dev.paysaga.events.OrderRejected;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
+import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.PublishedHistory;
+import dev.paysaga.order.domain.Reactions;
+import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.outbox.Announcement;
+import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.saga.recovery.StateRecovery;
 import dev.paysaga.saga.state.Actor;
@@ -16,31 +22,32 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Restores orders that are missing after the database was restored from a backup. They keep their ids, so that a repeated
+ * Restores orders that are missing after a failover or a restore. They keep their ids, so that a repeated
  * request finds its order. {@link PublishedHistory} derives their state from the published events.
  */
 @Component
 final class OrderRecovery implements StateRecovery {
 
-    private static final Logger log = LoggerFactory.getLogger(OrderRecovery.class);
-
     private static final Cause RECOVERY = Cause.of("Recovery", Actor.job("order-recovery"));
 
     private final TransactionOperations transaction;
     private final OrderStore store;
+    private final OrderWorkOrders workOrders;
+    private final Outbox outbox;
 
-    OrderRecovery(TransactionOperations transaction, OrderStore store) {
+    OrderRecovery(TransactionOperations transaction, OrderStore store, OrderWorkOrders workOrders, Outbox outbox) {
         this.transaction = transaction;
         this.store = store;
+        this.workOrders = workOrders;
+        this.outbox = outbox;
     }
 
     @Override
@@ -53,14 +60,43 @@ final class OrderRecovery implements StateRecovery {
             }
         });
         Integer count = transaction.execute(status -> {
-            Set<UUID> placed = place(byOrder);
-            return placed.size() + follow(byOrder, placed);
+            var duplicates = new HashMap<UUID, Order>();
+            Set<UUID> placed = place(byOrder, duplicates);
+            int changed = follow(byOrder, placed);
+            duplicates.forEach(this::undo);
+            return placed.size() + changed;
         });
         return count == null ? 0 : count;
     }
 
-    /** Stores the orders that are missing, as they were placed. */
-    private Set<UUID> place(Map<UUID, List<PublishedEvent>> events) {
+    /**
+     * The outcome of a request with the number of a locked order. A restored order takes over the request's notifyUrl, because a conflict
+     * would make the client order again under a new number.
+     */
+    Outcome placeAgain(Terms terms, Order stored) {
+        return PublishedHistory.lacksOnlyNotifyUrl(stored, terms)
+                        && store.restoreNotifyUrl(stored.orderId(), terms.notifyUrl(), RECOVERY)
+                ? new Outcome.Repeated(stored)
+                : Reactions.placeAgain(terms, stored);
+    }
+
+    /** Cancels an order that was placed twice, unless it is confirmed already. */
+    private void undo(UUID orderId, Order twin) {
+        LockedOrders orders = store.lock(orderId);
+        Decision canceled = Reactions.timeOut(orders.find(orderId).orElseThrow());
+        UUID cause = EventIds.derive(orderId, OrderService.SERVICE, "Duplicate", 0);
+        orders.record(cause, RECOVERY, canceled);
+        store.save(orders);
+        outbox.append(Announcement.of(cause, canceled.events()));
+        workOrders.openDuplicate(canceled.order(), twin);
+    }
+
+    /**
+     * Stores the orders that are missing, as they were placed.
+     *
+     * @param duplicates receives the orders whose number is taken, each with the order that has it
+     */
+    private Set<UUID> place(Map<UUID, List<PublishedEvent>> events, Map<UUID, Order> duplicates) {
         var placements = new HashMap<UUID, Decision>();
         events.forEach((orderId, published) ->
                 PublishedHistory.placed(bodies(published)).ifPresent(placement -> placements.put(orderId, placement)));
@@ -73,24 +109,11 @@ final class OrderRecovery implements StateRecovery {
             if (orders.find(orderId).isPresent()) {
                 return;
             }
-            OrderNumber number = placement.order().terms().number();
-            orders.find(number)
-                    .ifPresentOrElse(
-                            other -> log.error(
-                                    "ALARM: {} of merchant {} was placed twice: as order {}, which the restored database did not"
-                                            + " know, and as order {}. The payer may have been charged for both: refund one",
-                                    number.outTradeNo(),
-                                    number.merchantId(),
-                                    orderId,
-                                    other.orderId()),
-                            () -> {
-                                orders.place(placement, RECOVERY);
-                                missing.put(
-                                        orderId,
-                                        events.getOrDefault(orderId, List.of())
-                                                .getFirst()
-                                                .at());
-                            });
+            Optional<Order> other = orders.find(placement.order().terms().number());
+            other.ifPresent(twin -> duplicates.put(orderId, twin));
+            orders.place(other.isEmpty() ? placement : PublishedHistory.asDuplicate(placement.order()), RECOVERY);
+            missing.put(
+                    orderId, events.getOrDefault(orderId, List.of()).getFirst().at());
         });
         // Their events were published before.
         store.save(orders);

@@ -55,6 +55,7 @@ public final class OrderService {
     private final WorkOrderStore workOrderStore;
     private final OrderWriter writer;
     private final OrderWorkOrders workOrders;
+    private final OrderRecovery recovery;
     private final Outbox outbox;
     private final Deadlines deadlines;
     private final int batch;
@@ -66,6 +67,7 @@ public final class OrderService {
             WorkOrderStore workOrderStore,
             OrderWriter writer,
             OrderWorkOrders workOrders,
+            OrderRecovery recovery,
             Outbox outbox,
             Deadlines deadlines,
             OrderProperties properties) {
@@ -75,6 +77,7 @@ public final class OrderService {
         this.workOrderStore = workOrderStore;
         this.writer = writer;
         this.workOrders = workOrders;
+        this.recovery = recovery;
         this.outbox = outbox;
         this.deadlines = deadlines;
         this.batch = properties.deadlines().batch();
@@ -104,7 +107,7 @@ public final class OrderService {
             Order before = store.lock(List.of(), List.of(number), List.of())
                     .find(number)
                     .orElseThrow();
-            return new Placement(Reactions.placeAgain(terms, before), null);
+            return new Placement(recovery.placeAgain(terms, before), null);
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.paysaga.order;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.SagaStuck;
 import dev.paysaga.order.domain.Order;
@@ -10,6 +11,7 @@ import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import dev.paysaga.wire.EventCatalog;
 import dev.paysaga.wire.Operations;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
@@ -21,6 +23,8 @@ final class OrderWorkOrders {
 
     /** The kind of work order about an order that does not progress. */
     static final String STUCK = "SAGA_STUCK";
+
+    private static final String DUPLICATE = "DUPLICATE_ORDER";
 
     private final WorkOrders workOrders;
     private final WorkOrderAnnouncer announcer;
@@ -49,6 +53,23 @@ final class OrderWorkOrders {
                         + " publishes its requests again, and the services repeat their answers.");
         workOrders.open(workOrder);
         return operations.opened(workOrder.question());
+    }
+
+    /** Opens the work order about a restored order whose number a retry had taken meanwhile. */
+    void openDuplicate(Order duplicate, Order twin) {
+        announcer.openAll(List.of(WorkOrder.about(
+                EventIds.derive(duplicate.orderId(), OrderService.SERVICE, DUPLICATE, 0),
+                DUPLICATE,
+                duplicate.orderId(),
+                duplicate.merchantId(),
+                "Order " + twin.terms().outTradeNo() + " was placed twice: as " + twin.orderId() + ", and for "
+                        + Amounts.format(
+                                duplicate.terms().amount(), duplicate.terms().currency()) + " as " + duplicate.orderId()
+                        + ", which the database had lost. "
+                        + (duplicate.status().isCanceling()
+                                ? "The lost order is canceled and charges nothing."
+                                : "The lost order was confirmed: refund it if the other one is paid, too.")
+                        + " Close this work order with WRITE_OFF.")));
     }
 
     /** Resolves the work order of a command that was carried out. */

@@ -1,10 +1,16 @@
 package dev.paysaga.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Terms;
+import dev.paysaga.order.store.OrderFeed;
+import dev.paysaga.order.store.StoredOrder;
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
@@ -12,6 +18,8 @@ import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.testkit.TestServers;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +36,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** The database is restored from a backup that is older than some orders, which the other services know. */
 class OrderRecoveryIT {
 
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Actor MERCHANT = Actor.merchant("test");
 
     private final String merchant = "m-" + UUID.randomUUID();
@@ -44,15 +53,21 @@ class OrderRecoveryIT {
         PostgresDatabase backup = PostgresServer.shared().copy(database);
         UUID open;
         UUID canceled;
+        OrderFeed.Position cursor;
         try (var service = start(database)) {
             open = place("T-2", service);
             canceled = place("T-3", service);
             service.getBean(OrderService.class).cancel(canceled, merchant, MERCHANT);
             service.getBean(OrderService.class).cancel(before, merchant, MERCHANT);
+            // As after a failover, the lost server had used transaction numbers that the new one has not reached.
+            cursor = new OrderFeed.Position(Integer.MAX_VALUE, canceled);
             relay(service);
         }
 
         try (var restored = start(backup)) {
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> place("T-1", restored).equals(before));
             assertThat(place("T-2", restored)).isEqualTo(open);
             assertThat(place("T-3", restored)).isEqualTo(canceled);
             var jdbc = restored.getBean(JdbcTemplate.class);
@@ -67,11 +82,50 @@ class OrderRecoveryIT {
                             canceled.toString()))
                     .as("its outbox has the published events again, once")
                     .containsExactly("OrderPlaced", "OrderCanceled");
+            assertThat(jdbc.queryForList("select notify_url from orders where order_id = ?", String.class, open))
+                    .containsExactly("https://shop.example/T-2");
+            assertThat(jdbc.queryForList("select kind from work_orders", String.class))
+                    .containsExactly("REQUESTS_LOST");
+
+            UUID next = place("T-4", restored);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(restored.getBean(OrderFeed.class)
+                                    .read(merchant, cursor, 10)
+                                    .orders())
+                            .extracting(StoredOrder::orderId)
+                            .contains(next));
+
+            assertThatALateTwinIsCanceled(next, restored);
         }
     }
 
+    /** A frozen relay publishes an order of the lost server after the retry of its client has taken the number. */
+    private void assertThatALateTwinIsCanceled(UUID retried, ConfigurableApplicationContext service) {
+        UUID late = EventIds.next(System.currentTimeMillis());
+        var placed = new OrderPlaced(late, merchant, "T-4", "w", "EUR", 600L, List.of(new OrderLine("tea", 2L, 300L)));
+
+        service.getBean(OrderRecovery.class)
+                .recover(Map.of(late.toString(), List.of(new PublishedEvent(late, late, Instant.now(), placed))));
+
+        var jdbc = service.getBean(JdbcTemplate.class);
+        assertThat(jdbc.queryForList(
+                        "select event_type from outbox where aggregate_id = ? order by seq",
+                        String.class,
+                        late.toString()))
+                .containsExactly("OrderCanceled", "WorkOrderOpened");
+        assertThat(jdbc.queryForObject("select detail from work_orders where kind = 'DUPLICATE_ORDER'", String.class))
+                .contains("T-4", late.toString(), retried.toString(), "6.00 EUR");
+    }
+
     private UUID place(String number, ConfigurableApplicationContext service) {
-        var terms = new Terms(merchant, number, "w", "EUR", 600, List.of(new OrderLine("tea", 2L, 300L)), null);
+        var terms = new Terms(
+                merchant,
+                number,
+                "w",
+                "EUR",
+                600,
+                List.of(new OrderLine("tea", 2L, 300L)),
+                "https://shop.example/" + number);
         return switch (service.getBean(OrderService.class)
                 .place(terms, MERCHANT)
                 .outcome()) {

@@ -134,7 +134,7 @@ class FailoverIT {
         awaitPosted("bob", 0);
         awaitPosted("lost", -PRICE);
         awaitWorkOrders("account", "MISSING_AFTER_RECOVERY " + unfunded);
-        assertThat(workOrders("account").path(0).path("amount").asLong()).isEqualTo(PRICE);
+        assertThat(workOrders("account").path(0).path("detail").asText()).contains("6.00 EUR");
         awaitStatus(place("G", "lost", "tea"), "CANCELED");
 
         shop.openWallet("lost", "EUR", PRICE);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An account of the ledger.
  *
- * <p>Only a wallet stores its balance, so that it can never be overdrawn. Other accounts take part in too many transfers for
+ * <p>Only a wallet stores its balance, so that no order can overdraw it. Other accounts take part in too many transfers for
  * that: their balance is derived from the transfers, and their {@code posted} and {@code held} are 0 here.
  *
  * @param merchantId the owner; {@value #SYSTEM} for the ledger's own accounts
@@ -14,9 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param currency ISO 4217 code
  * @param posted balance of a wallet, in minor units of {@code currency}
  * @param held the part of {@code posted} that open holds reserve
+ * @param overdrawn whether a recovery has held more than {@code posted}, because a deposit was lost; ends when the wallet is covered
  */
 public record Account(
-        String merchantId, String accountId, Kind kind, String currency, Status status, long posted, long held) {
+        String merchantId,
+        String accountId,
+        Kind kind,
+        String currency,
+        Status status,
+        long posted,
+        long held,
+        boolean overdrawn) {
 
     /** Owner of the accounts that belong to no merchant; no merchant can have this id. */
     public static final String SYSTEM = "~";
@@ -45,10 +53,17 @@ public record Account(
             throw new IllegalStateException("account " + accountId + " of " + merchantId
                     + " would hold a negative amount: " + Amounts.format(held, currency));
         }
-        if (held > posted) {
+        overdrawn = overdrawn && held > posted;
+        if (held > posted && !overdrawn) {
             throw new IllegalStateException("account " + accountId + " of " + merchantId + " would hold "
                     + Amounts.format(held, currency) + " of a balance of " + Amounts.format(posted, currency));
         }
+    }
+
+    /** An account that is not overdrawn. */
+    public Account(
+            String merchantId, String accountId, Kind kind, String currency, Status status, long posted, long held) {
+        this(merchantId, accountId, kind, currency, status, posted, held, false);
     }
 
     /** A new account, open and empty. */
@@ -76,7 +91,7 @@ public record Account(
         return key(merchantId, accountId);
     }
 
-    /** The balance that is not held, in minor units; never negative. */
+    /** The balance that is not held, in minor units; negative only if {@link #overdrawn}. */
     public long available() {
         return posted - held;
     }
@@ -97,12 +112,13 @@ public record Account(
     }
 
     public Account with(Status next) {
-        return new Account(merchantId, accountId, kind, currency, next, posted, held);
+        return new Account(merchantId, accountId, kind, currency, next, posted, held, overdrawn);
     }
 
     /** @throws ArithmeticException if the balance would exceed a {@code long} */
     public Account credit(long amount) {
-        return new Account(merchantId, accountId, kind, currency, status, Math.addExact(posted, amount), held);
+        return new Account(
+                merchantId, accountId, kind, currency, status, Math.addExact(posted, amount), held, overdrawn);
     }
 
     /** @throws IllegalStateException if less is available */
@@ -115,6 +131,11 @@ public record Account(
         return new Account(merchantId, accountId, kind, currency, status, posted, Math.addExact(held, amount));
     }
 
+    /** Holds the amount also if less is available. */
+    Account overdraw(long amount) {
+        return new Account(merchantId, accountId, kind, currency, status, posted, Math.addExact(held, amount), true);
+    }
+
     Account capture(long amount) {
         return new Account(
                 merchantId,
@@ -123,10 +144,12 @@ public record Account(
                 currency,
                 status,
                 Math.subtractExact(posted, amount),
-                Math.subtractExact(held, amount));
+                Math.subtractExact(held, amount),
+                overdrawn);
     }
 
     Account release(long amount) {
-        return new Account(merchantId, accountId, kind, currency, status, posted, Math.subtractExact(held, amount));
+        return new Account(
+                merchantId, accountId, kind, currency, status, posted, Math.subtractExact(held, amount), overdrawn);
     }
 }

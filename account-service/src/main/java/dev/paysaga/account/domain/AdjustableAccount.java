@@ -19,7 +19,7 @@ public record AdjustableAccount(Account account, long available) {
 
     /** A wallet. Held money cannot be taken from it. */
     public static AdjustableAccount of(Account wallet) {
-        return new AdjustableAccount(wallet, wallet.available());
+        return new AdjustableAccount(wallet, Math.max(0, wallet.available()));
     }
 
     /** @param posted the balance of a merchant's account according to its transfers; may be negative */

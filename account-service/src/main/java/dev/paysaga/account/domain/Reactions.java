@@ -15,6 +15,7 @@ import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,24 +109,37 @@ public final class Reactions {
         if (event.getAmount() < 0) {
             throw new ImpossibleTransition(payment, event);
         }
+        String refusal = refusal(event, accounts);
+        return refusal == null
+                ? authorize(event, payment, accounts, Account::hold)
+                : decline(event, payment, accounts, refusal);
+    }
+
+    private static Terms terms(StockReserved event, PaymentAccounts accounts) {
         Account merchant = accounts.merchant();
         Account payer = accounts.payer();
-        var terms = new Terms(
+        return new Terms(
                 payer == null ? Account.key(event.getMerchantId(), event.getPayerAccountId()) : payer.key(),
                 merchant == null ? null : merchant.key(),
                 event.getCurrency(),
                 event.getAmount());
-        String refusal = refusal(event, accounts);
-        if (refusal != null) {
-            Payment declined = payment.declined(event.getMerchantId(), terms, refusal);
-            return Decision.of(declined, accounts, declined(declined, refusal));
-        }
+    }
+
+    static Decision decline(StockReserved event, Payment payment, PaymentAccounts accounts, String refusal) {
+        Payment declined = payment.declined(event.getMerchantId(), terms(event, accounts), refusal);
+        return Decision.of(declined, accounts, declined(declined, refusal));
+    }
+
+    /** @param hold the wallet after holding an amount */
+    static Decision authorize(
+            StockReserved event, Payment payment, PaymentAccounts accounts, BiFunction<Account, Long, Account> hold) {
+        Terms terms = terms(event, accounts);
         Payment authorized = payment.authorized(event.getMerchantId(), terms);
         if (terms.isFree()) {
             return Decision.of(authorized, accounts, authorized(authorized));
         }
         Account known = accounts.requirePayer();
-        return Decision.of(authorized, accounts.withPayer(known.hold(terms.amount())), authorized(authorized))
+        return Decision.of(authorized, accounts.withPayer(hold.apply(known, terms.amount())), authorized(authorized))
                 .with(Transfer.hold(payment.orderId(), known, accounts.requireMerchant(), terms.amount()));
     }
 

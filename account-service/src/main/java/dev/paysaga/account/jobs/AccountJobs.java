@@ -3,7 +3,9 @@ package dev.paysaga.account.jobs;
 import dev.paysaga.account.AccountProperties;
 import dev.paysaga.account.store.BalanceRollup;
 import dev.paysaga.account.store.LedgerSums;
+import dev.paysaga.account.store.UncoveredHolds;
 import dev.paysaga.saga.inbox.Lane;
+import java.time.Duration;
 import java.util.function.IntUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,8 +27,12 @@ public final class AccountJobs implements SchedulingConfigurer {
     /** Rows in one transaction, so that a backlog holds no lock for long. */
     private static final int BATCH_SIZE = 100;
 
+    /** The table that this job reads is empty except after a recovery. */
+    private static final Duration UNCOVERED_POLL = Duration.ofSeconds(5);
+
     private final DueRefunds refunds;
     private final OverdueHolds holds;
+    private final UncoveredHolds uncovered;
     private final BalanceRollup rollup;
     private final LedgerSums sums;
     private final AccountProperties properties;
@@ -35,11 +41,13 @@ public final class AccountJobs implements SchedulingConfigurer {
     AccountJobs(
             DueRefunds refunds,
             OverdueHolds holds,
+            UncoveredHolds uncovered,
             BalanceRollup rollup,
             LedgerSums sums,
             AccountProperties properties) {
         this.refunds = refunds;
         this.holds = holds;
+        this.uncovered = uncovered;
         this.rollup = rollup;
         this.sums = sums;
         this.properties = properties;
@@ -50,6 +58,8 @@ public final class AccountJobs implements SchedulingConfigurer {
     public void configureTasks(ScheduledTaskRegistrar tasks) {
         tasks.addFixedDelayTask(this::retryRefunds, properties.refundPoll());
         tasks.addFixedDelayTask(this::reportHolds, properties.holdPoll());
+        tasks.addFixedDelayTask(
+                () -> Lane.COMPENSATION.run(() -> attempt(() -> drain(uncovered::report))), UNCOVERED_POLL);
         tasks.addFixedRateTask(() -> attempt(this::addUpTransfers), properties.rollup());
     }
 

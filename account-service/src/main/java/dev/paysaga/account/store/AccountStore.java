@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 public final class AccountStore {
 
     private static final String ACCOUNT =
-            "select merchant_id, account_id, kind, currency, status, posted, held from accounts a ";
+            "select merchant_id, account_id, kind, currency, status, posted, held, overdrawn from accounts a ";
 
     /** The states in which money is held or captured, so that transfers can follow. */
     private static final String MOVING = Stream.of(Payment.Status.values())
@@ -318,13 +318,14 @@ public final class AccountStore {
                 "wallets do not exist",
                 """
                 update accounts a
-                   set posted = w.posted, held = w.held, version = a.version + 1, updated_at = now()
-                  from unnest(?::text[], ?::bigint[], ?::bigint[]) as w (account_key, posted, held)
+                   set posted = w.posted, held = w.held, overdrawn = w.overdrawn, version = a.version + 1, updated_at = now()
+                  from unnest(?::text[], ?::bigint[], ?::bigint[], ?::boolean[]) as w (account_key, posted, held, overdrawn)
                  where a.account_key = w.account_key
                 """,
                 column(wallets, String[]::new, Account::key),
                 column(wallets, Long[]::new, Account::posted),
-                column(wallets, Long[]::new, Account::held));
+                column(wallets, Long[]::new, Account::held),
+                column(wallets, Boolean[]::new, Account::overdrawn));
     }
 
     private static Account account(ResultSet row, int number) throws SQLException {
@@ -335,6 +336,7 @@ public final class AccountStore {
                 row.getString("currency"),
                 Status.valueOf(row.getString("status")),
                 row.getLong("posted"),
-                row.getLong("held"));
+                row.getLong("held"),
+                row.getBoolean("overdrawn"));
     }
 }

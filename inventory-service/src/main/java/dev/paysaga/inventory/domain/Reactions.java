@@ -57,7 +57,7 @@ import org.apache.avro.specific.SpecificRecord;
  */
 public final class Reactions {
 
-    private enum Outcome {
+    enum Outcome {
         RELEASED,
         REFUSED_IN_ADVANCE,
         NOTHING_TO_UNDO

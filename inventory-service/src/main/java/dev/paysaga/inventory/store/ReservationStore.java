@@ -50,7 +50,7 @@ public final class ReservationStore {
      * the reservations that the statement before it has locked.
      */
     private static final String LOCK_SHELVES = """
-            select s.merchant_id, s.sku, s.on_hand, s.reserved
+            select s.merchant_id, s.sku, s.on_hand, s.reserved, s.oversold
               from shelves s
               join (select coalesce(r.merchant_id, q.merchant_id) as merchant_id, q.sku
                       from unnest(?::uuid[], ?::text[], ?::text[], ?::boolean[]) as q (order_id, merchant_id, sku, restocks)
@@ -176,7 +176,8 @@ public final class ReservationStore {
                     String sku = row.getString("sku");
                     found.put(
                             new ShelfKey(row.getString("merchant_id"), sku),
-                            new Shelf(sku, row.getLong("on_hand"), row.getLong("reserved")));
+                            new Shelf(
+                                    sku, row.getLong("on_hand"), row.getLong("reserved"), row.getBoolean("oversold")));
                 },
                 LOCK_SHELVES,
                 column(wanted, UUID[]::new, row -> row.request().orderId()),
@@ -245,14 +246,16 @@ public final class ReservationStore {
                 "shelves no longer exist",
                 """
                 update shelves s
-                   set on_hand = changed.on_hand, reserved = changed.reserved, version = s.version + 1
-                  from unnest(?::text[], ?::text[], ?::bigint[], ?::bigint[]) as changed (merchant_id, sku, on_hand, reserved)
+                   set on_hand = changed.on_hand, reserved = changed.reserved, oversold = changed.oversold, version = s.version + 1
+                  from unnest(?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::boolean[])
+                    as changed (merchant_id, sku, on_hand, reserved, oversold)
                  where s.merchant_id = changed.merchant_id and s.sku = changed.sku
                 """,
                 column(rows, String[]::new, row -> row.getKey().merchantId()),
                 column(rows, String[]::new, row -> row.getKey().sku()),
                 column(rows, Long[]::new, row -> row.getValue().onHand()),
-                column(rows, Long[]::new, row -> row.getValue().reserved()));
+                column(rows, Long[]::new, row -> row.getValue().reserved()),
+                column(rows, Boolean[]::new, row -> row.getValue().oversold()));
     }
 
     private void insertRestocks(List<NewRestock> fresh, RoundTrip trip) {

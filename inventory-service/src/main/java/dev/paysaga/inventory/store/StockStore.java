@@ -33,14 +33,15 @@ public final class StockStore {
     }
 
     public Optional<Shelf> shelf(String merchantId, String sku) {
-        return jdbc.sql("select sku, on_hand, reserved from shelves where merchant_id = ? and sku = ?")
+        return jdbc.sql("select sku, on_hand, reserved, oversold from shelves where merchant_id = ? and sku = ?")
                 .params(merchantId, sku)
                 .query(StockStore::readShelf)
                 .optional();
     }
 
     public Optional<Shelf> lockShelf(String merchantId, String sku) {
-        return jdbc.sql("select sku, on_hand, reserved from shelves where merchant_id = ? and sku = ? for update")
+        return jdbc.sql(
+                        "select sku, on_hand, reserved, oversold from shelves where merchant_id = ? and sku = ? for update")
                 .params(merchantId, sku)
                 .query(StockStore::readShelf)
                 .optional();
@@ -134,7 +135,8 @@ public final class StockStore {
     }
 
     private static Shelf readShelf(ResultSet row, int number) throws SQLException {
-        return new Shelf(row.getString("sku"), row.getLong("on_hand"), row.getLong("reserved"));
+        return new Shelf(
+                row.getString("sku"), row.getLong("on_hand"), row.getLong("reserved"), row.getBoolean("oversold"));
     }
 
     private static Instant instant(ResultSet row, String column) throws SQLException {

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -91,6 +92,15 @@ public final class EventStore implements EventLog, AutoCloseable {
                 .distinct()
                 .sorted()
                 .toArray(Long[]::new);
+    }
+
+    /** The time of the oldest event of a service that was recorded after this time; earlier than it if the recorder lagged. */
+    public Instant oldestRecordedSince(Instant time) {
+        return Objects.requireNonNull(jdbc.queryForObject(
+                "select least(?::timestamptz, min(at)) from published_events where recorded_at > ?::timestamptz and starts_with(source, '/paysaga/')",
+                (row, number) -> row.getTimestamp(1).toInstant(),
+                time.toString(),
+                time.toString()));
     }
 
     /** Deletes events by when they were recorded: a new event of an old saga is still needed. */

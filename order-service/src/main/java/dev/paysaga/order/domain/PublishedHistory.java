@@ -52,6 +52,16 @@ public final class PublishedHistory {
                 .map(event -> Reactions.place(event.getOrderId(), terms(event, published)));
     }
 
+    /** A published order whose number was given to another one meanwhile. It gets a number of its own, so that it can be undone. */
+    public static Decision asDuplicate(Order placed) {
+        return Reactions.place(placed.orderId(), placed.terms().with("duplicate-" + placed.orderId(), null));
+    }
+
+    /** Whether a request repeats this order if that was restored: an unpaid order comes back without its notifyUrl. */
+    public static boolean lacksOnlyNotifyUrl(Order stored, Terms requested) {
+        return requested.notifyUrl() != null && stored.terms().sameAs(requested.with(requested.outTradeNo(), null));
+    }
+
     /** The order after one of its own events; the same order if the event adds nothing. */
     public static Order after(SpecificRecord published, Order now) {
         return switch (published) {

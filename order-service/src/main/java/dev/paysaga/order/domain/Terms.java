@@ -79,4 +79,8 @@ public record Terms(
         }
         return total;
     }
+
+    Terms with(String otherOutTradeNo, @Nullable String otherNotifyUrl) {
+        return new Terms(merchantId, otherOutTradeNo, payerAccountId, currency, amount, lines, otherNotifyUrl);
+    }
 }

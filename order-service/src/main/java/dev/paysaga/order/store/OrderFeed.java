@@ -1,10 +1,12 @@
 package dev.paysaga.order.store;
 
+import dev.paysaga.saga.recovery.DatabaseReplaced;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -60,6 +62,12 @@ public final class OrderFeed {
     public record Page(List<StoredOrder> orders, Position next) {}
 
     private record Entry(Position position, StoredOrder order) {}
+
+    /** Without this, a client whose cursor is at a lost order would skip the next ones. */
+    @EventListener(DatabaseReplaced.class)
+    void movePastLostOrders() {
+        jdbc.sql("select move_order_feed_past_lost_orders()").query().listOfRows();
+    }
 
     public Page read(String merchantId, Position after, int limit) {
         List<Entry> entries = jdbc.sql("select placed_tx::text as transaction, " + OrderQueries.COLUMNS + """

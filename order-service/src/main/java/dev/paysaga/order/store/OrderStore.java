@@ -6,6 +6,7 @@ import dev.paysaga.order.domain.Ack;
 import dev.paysaga.order.domain.Deadlines;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
+import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders.Change;
 import dev.paysaga.saga.jdbc.RoundTrip;
@@ -216,6 +217,19 @@ public final class OrderStore {
                     column(ids, UUID[]::new, id -> id),
                     column(ids, String[]::new, id -> String.valueOf(times.get(id))));
         }
+    }
+
+    /**
+     * Sets the notifyUrl of a locked order, if a recovery placed it.
+     *
+     * @return whether it did
+     */
+    public boolean restoreNotifyUrl(UUID orderId, @Nullable String notifyUrl, Cause recovery) {
+        return jdbc.update("""
+                update orders o set notify_url = ?
+                 where order_id = ?
+                   and exists (select from order_events e where e.order_id = o.order_id and from_state = ? and event_type = ?)
+                """, notifyUrl, orderId, OrderStatus.UNSEEN.code(), recovery.type()) == 1;
     }
 
     private static void addIdsOf(Collection<OrderNumber> numbers, Set<UUID> found, RoundTrip trip) {

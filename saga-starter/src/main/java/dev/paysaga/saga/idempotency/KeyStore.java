@@ -39,7 +39,7 @@ final class KeyStore {
     private static final String COMPLETE = """
             update idempotency_keys
             set leased_until = null, finished_at = clock_timestamp(), status = ?::smallint, headers = ?::text[], body = ?::bytea
-            where scope = ? and key = ? and token = ? and status is null""";
+            where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false))""";
 
     private final JdbcClient jdbc;
     private final JdbcOperations operations;
@@ -123,7 +123,7 @@ final class KeyStore {
                             select :scope, :key, :fingerprint, :token,
                                    clock_timestamp() + :lease * interval '1 millisecond'
                             from asynchronous
-                            where not exists (select from known)
+                            where not exists (select from known) and (select require_recovered(false))
                             on conflict do nothing
                             returning token
                         )

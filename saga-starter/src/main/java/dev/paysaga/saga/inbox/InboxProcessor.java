@@ -11,8 +11,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +53,7 @@ public final class InboxProcessor implements Reprocessor {
     private final RecordReader reader;
     private final TransactionOperations transaction;
     private final InboxMetrics metrics;
+    private final InboxTable inbox;
 
     /** Makes the batch of one attempt, given the events to park with the reason of each. */
     private final Function<Map<UUID, String>, EventBatch<?>> newBatch;
@@ -67,8 +71,43 @@ public final class InboxProcessor implements Reprocessor {
         this.reader = reader;
         this.transaction = transaction;
         this.metrics = new InboxMetrics(meters);
-        var inbox = new InboxTable(jdbc, consumer);
+        this.inbox = new InboxTable(jdbc, consumer);
         this.newBatch = poisoned -> new EventBatch<>(consumer, participant, jdbc, inbox, parkingLot, outbox, poisoned);
+    }
+
+    private InboxProcessor(InboxProcessor original, TransactionOperations transaction) {
+        this.participant = original.participant;
+        this.reader = original.reader;
+        this.transaction = transaction;
+        this.metrics = original.metrics;
+        this.inbox = original.inbox;
+        this.newBatch = original.newBatch;
+    }
+
+    /** The same processor with other transactions, such as those of a recovery. */
+    public InboxProcessor in(TransactionOperations other) {
+        return new InboxProcessor(this, other);
+    }
+
+    /** The decodable events of these records, by {@link ReceivedEvent#id()}. */
+    public Map<UUID, SpecificRecord> decode(List<ConsumerRecord<byte[], byte[]>> records) {
+        return records.stream()
+                .map(reader::read)
+                .filter(event -> event.body() != null)
+                .map(InboxRecord::received)
+                .collect(Collectors.toMap(ReceivedEvent::id, ReceivedEvent::body, (first, repeated) -> first));
+    }
+
+    /**
+     * Adds records to the inbox without a reaction, in the caller's transaction, because a recovery has restored their effects.
+     *
+     * @param ids selects the records, by {@link ReceivedEvent#id()}
+     */
+    public void markProcessed(List<ConsumerRecord<byte[], byte[]>> records, Set<UUID> ids) {
+        inbox.insert(records.stream()
+                .map(reader::read)
+                .filter(event -> ids.contains(event.identity().cause()))
+                .toList());
     }
 
     /**

@@ -5,6 +5,7 @@ import static dev.paysaga.saga.jdbc.Rows.column;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -16,6 +17,7 @@ final class InboxTable {
     private static final String INSERT = """
             insert into inbox (consumer, event_id, topic)
             select ?, e.id, e.topic from unnest(?::uuid[], ?::text[]) e(id, topic)
+            where (select require_recovered(true))
             on conflict do nothing
             returning event_id
             """;
@@ -45,6 +47,12 @@ final class InboxTable {
                 consumer,
                 column(sorted, UUID[]::new, InboxRecord::id),
                 column(sorted, String[]::new, InboxRecord::topic));
+    }
+
+    void insert(Collection<InboxRecord> events) {
+        var trip = new RoundTrip(jdbc);
+        insert(events, new HashSet<>(), trip);
+        trip.send();
     }
 
     void delete(Collection<UUID> events) {

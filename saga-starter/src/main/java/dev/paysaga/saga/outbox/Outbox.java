@@ -33,10 +33,11 @@ public final class Outbox {
             select id, aggregate_type, aggregate_id, event_type, topic, payload, headers::jsonb
             from unnest(?::uuid[], ?::text[], ?::text[], ?::text[], ?::text[], ?::bytea[], ?::text[])
                 as row (id, aggregate_type, aggregate_id, event_type, topic, payload, headers)
+            where (select require_recovered(false))
             """;
 
     /** See {@link #appendIf}. */
-    private static final String CONDITION = "where exists (%s)";
+    private static final String CONDITION = "and exists (%s)";
 
     /**
      * Bytes of payload, headers, and the key, which the relay repeats in a header. It adds less than 1 KiB of its own, and a

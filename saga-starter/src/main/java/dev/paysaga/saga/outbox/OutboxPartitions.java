@@ -25,8 +25,21 @@ final class OutboxPartitions {
 
     /** Creates missing partitions around today, and drops those that are older than the retention and relayed. */
     void maintain() {
-        days.maintain(retention, this::isRelayed);
-        purgeDefaultPartition();
+        Duration kept = keptFor();
+        days.maintain(kept, this::isRelayed);
+        purgeDefaultPartition(kept);
+    }
+
+    /** A recovery takes events without a row for lost, so rows near the recovery point stay, also after a long stop. */
+    private Duration keptFor() {
+        return jdbc
+                .query(
+                        "select extract(epoch from now() - since + interval '1 hour')::bigint from recovery_fence",
+                        (row, number) -> Duration.ofSeconds(row.getLong(1)))
+                .stream()
+                .filter(needed -> needed.compareTo(retention) > 0)
+                .findFirst()
+                .orElse(retention);
     }
 
     DayPartitions days() {
@@ -48,10 +61,10 @@ final class OutboxPartitions {
     }
 
     /** The default partition has rows only if the partition of their day was missing. */
-    private void purgeDefaultPartition() {
+    private void purgeDefaultPartition(Duration kept) {
         jdbc.update("""
                 delete from outbox_default
                 where created_at < now() - make_interval(secs => ?) and tx < (select watermark from relay_state)
-                """, (double) retention.toSeconds());
+                """, (double) kept.toSeconds());
     }
 }

@@ -2,12 +2,13 @@ package dev.paysaga.saga.recovery;
 
 import static dev.paysaga.saga.jdbc.Rows.column;
 
-import dev.paysaga.saga.recovery.PublishedLog.Published;
 import dev.paysaga.wire.EventCatalog;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.avro.specific.SpecificRecord;
 import org.springframework.jdbc.core.JdbcOperations;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,29 +40,33 @@ final class MissingOutboxRows {
         this.catalog = catalog;
     }
 
-    /** Adds the missing ones of these events, in this order. */
-    void add(List<Published> published) {
+    /** Those of these events that the outbox lacks, in the same order. */
+    List<PublishedRecord> missing(List<PublishedRecord> published) {
+        if (published.isEmpty()) {
+            return published;
+        }
         Set<UUID> missing = new HashSet<>(jdbc.query(
                 MISSING,
                 (row, number) -> row.getObject(1, UUID.class),
-                column(published, UUID[]::new, row -> row.event().id())));
-        List<Published> rows = published.stream()
-                .filter(row -> missing.contains(row.event().id()))
-                .toList();
-        if (!rows.isEmpty()) {
-            jdbc.update(
-                    INSERT,
-                    column(rows, UUID[]::new, row -> row.event().id()),
-                    column(
-                            rows,
-                            String[]::new,
-                            row -> catalog.route(row.event().body()).aggregateType()),
-                    column(rows, String[]::new, Published::key),
-                    column(rows, String[]::new, Published::type),
-                    column(rows, String[]::new, Published::topic),
-                    column(rows, byte[][]::new, Published::payload),
-                    column(rows, String[]::new, row -> JSON.writeValueAsString(row.headers())),
-                    column(rows, String[]::new, row -> row.event().at().toString()));
-        }
+                column(published, UUID[]::new, PublishedRecord::id)));
+        return published.stream().filter(row -> missing.contains(row.id())).toList();
+    }
+
+    /** Adds these records, given with their decoded events, in the order of the map. */
+    void add(Map<PublishedRecord, SpecificRecord> events) {
+        Set<PublishedRecord> rows = events.keySet();
+        jdbc.update(
+                INSERT,
+                column(rows, UUID[]::new, PublishedRecord::id),
+                column(
+                        events.values(),
+                        String[]::new,
+                        event -> catalog.route(event).aggregateType()),
+                column(rows, String[]::new, PublishedRecord::key),
+                column(rows, String[]::new, PublishedRecord::type),
+                column(rows, String[]::new, row -> row.record().topic()),
+                column(rows, byte[][]::new, row -> row.record().value()),
+                column(rows, String[]::new, row -> JSON.writeValueAsString(row.furtherHeaders())),
+                column(rows, String[]::new, row -> row.at().toString()));
     }
 }

@@ -1,181 +1,258 @@
 package dev.paysaga.saga.recovery;
 
-import dev.paysaga.saga.recovery.PublishedLog.Published;
-import dev.paysaga.wire.RegistryUnavailable;
-import io.micrometer.core.instrument.Counter;
+import dev.paysaga.saga.PeriodicTask;
+import dev.paysaga.saga.PeriodicTask.FirstRun;
+import dev.paysaga.saga.datasource.ConnectionPool;
+import dev.paysaga.saga.recovery.Fence.State;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Compares the database with the events that the service has published, once at each start: before the relay sends events, and
- * before requests and events are processed. If Kafka is away, the service accepts requests without it, and compares before it
- * processes events.
+ * Watches for a new run of the database server, during which the {@link Fence} refuses writes, and opens the fence again.
+ *
+ * <pre>
+ * the database                           Kafka available      Kafka unavailable
+ * was restarted and has all events       open                 open for requests; compared later
+ * was restarted and lacks events (1)     recover, then open   the same as above, unless saga.recovery.after-every-restart
+ * is on another server or timeline       recover, then open   stays closed
+ * </pre>
+ *
+ * <p>(1) It was restored from a copy of its files.
  */
 public final class Recovery implements SmartLifecycle {
 
-    /** Before the relay, which updates the time that {@link RecoveryPoint} reads. */
-    private static final int BEFORE_THE_RELAY = -600;
+    /** Before the relay, and before requests and events are processed. */
+    private static final int PHASE = -600;
 
-    /** Aggregates restored in one transaction. */
-    private static final int BATCH_SIZE = 200;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** Each lane reports a replaced database. Further reports within this time are about the same replacement. */
-    private static final Duration SAME_REPLACEMENT = Duration.ofSeconds(20);
+    /** A longer recovery continues in the background, so that start-up probes do not end the process. */
+    private static final Duration LONGEST_START = Duration.ofSeconds(30);
 
-    /** Retries conflicts with another replica that restores the same aggregates. */
-    private static final int TRIES = 3;
+    /** A relay may still be sending rows of the old server. It notices the failover and closes its producer within this time. */
+    private static final Duration RELAY_ENDED = Duration.ofSeconds(3);
+
+    /** A replica that was frozen during a failover sends such rows when it resumes. So each replica compares once more. */
+    private static final Duration LATE_COMPARISON = Duration.ofSeconds(20);
 
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
-    private final StateRecovery state;
+    private final Fence fence;
     private final PublishedLog published;
-    private final MissingOutboxRows outbox;
-    private final RecoveryPoint point;
-    private final Counter recovered;
+    private final Restoration restoration;
+    private final ApplicationEventPublisher listeners;
+    private final RecoveryProperties properties;
+    private final PeriodicTask watch = new PeriodicTask("saga-recovery", INTERVAL, FirstRun.AFTER_START, this::watch);
+    private final CountDownLatch checked = new CountDownLatch(1);
 
-    private @Nullable Instant since;
+    /** The state at this replica's last successful check. */
+    private State known;
 
-    /** When the last replacement was reported, by {@link System#nanoTime()}. */
-    private @Nullable Long replacedNanos;
+    private @Nullable LateComparison late;
+    private volatile boolean recovering;
+    private volatile @Nullable String problem;
 
-    private volatile boolean running;
+    private record LateComparison(Instant since, Instant due) {}
 
+    /** Reads the fence at once: at the first start it takes the recovery point from tables that other beans change. */
     Recovery(
-            StateRecovery state,
+            Fence fence,
             PublishedLog published,
-            MissingOutboxRows outbox,
-            RecoveryPoint point,
-            Counter recovered) {
-        this.state = state;
+            Restoration restoration,
+            ApplicationEventPublisher listeners,
+            RecoveryProperties properties) {
+        this.fence = fence;
         this.published = published;
-        this.outbox = outbox;
-        this.point = point;
-        this.recovered = recovered;
+        this.restoration = restoration;
+        this.listeners = listeners;
+        this.properties = properties;
+        this.known = fence.read();
     }
 
     @Override
-    public synchronized void start() {
-        running = true;
-        Instant from = point.since();
-        since = from;
+    public void start() {
+        watch.start();
+        try {
+            if (!checked.await(LONGEST_START.toSeconds(), TimeUnit.SECONDS)) {
+                log.warn("The database is still being checked; the service starts and refuses writes meanwhile");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void watch() {
         try {
             finish();
-        } catch (KafkaException | RegistryUnavailable e) {
-            point.keep(from);
-            log.warn(
-                    "Could not compare the database with the events published since {}: {}. Requests are accepted all the same. If"
-                            + " the database was restored from a backup, stop this service until Kafka and the schema registry answer",
-                    from,
-                    e.toString());
+            problem = null;
+        } catch (RuntimeException e) {
+            if (problem == null && isRunning()) {
+                log.warn("Could not check or recover the database; retrying every second", e);
+            }
+            problem = NestedExceptionUtils.getMostSpecificCause(e).toString();
+        } finally {
+            checked.countDown();
         }
     }
 
     /**
-     * Compares, unless that was done since the start.
+     * Returns when the database has all that the service has published.
      *
-     * @throws KafkaException if the broker does not answer
-     * @throws RegistryUnavailable if the schema registry does not
+     * @throws KafkaException if the broker is needed and unavailable
+     * @throws dev.paysaga.wire.RegistryUnavailable if the schema registry is
      */
     public synchronized void finish() {
-        Instant from = since;
-        if (from == null) {
-            return;
-        }
-        var count = new int[1];
-        try {
-            published.read(from, events -> count[0] += recover(events));
-        } catch (AuthorizationException e) {
-            // The service continues: the comparison matters only after a restore.
-            point.keep(from);
-            since = null;
-            log.error(
-                    "This service may not read the topics that it writes to ({}). Grant it READ: after a restore from a backup it"
-                            + " needs them to restore its state",
-                    e.getMessage());
-            return;
-        }
-        point.done();
-        since = null;
-        if (count[0] > 0) {
-            recovered.increment(count[0]);
-            log.warn(
-                    "Restored {} aggregates from the events that this service has published since {}. Its database lacked them, as"
-                            + " after a restore from a backup. See the runbook for state that events cannot restore",
-                    count[0],
-                    from);
-        }
+        // Retrying clients must not take the connections that the recovery needs.
+        ConnectionPool.COMPENSATION.run(() -> {
+            State state = fence.read();
+            Instant since = state.since().isBefore(known.since()) ? state.since() : known.since();
+            for (; !state.compared(); state = fence.read()) {
+                if (state.recovering()) {
+                    recover(state);
+                } else if (wasReplaced(state)) {
+                    fence.close(state.since());
+                } else {
+                    fence.open(state);
+                }
+            }
+            recovering = false;
+            if (!state.server().equals(known.server())) {
+                late = new LateComparison(
+                        late == null ? since : late.since(), state.now().plus(LATE_COMPARISON));
+            }
+            known = state;
+            keepUpToDate(state);
+        });
     }
 
     /**
-     * Compares again, since the database was replaced while the service runs, as by a failover to a standby that was behind.
+     * Recovers, because the database was found to lack something that it had committed.
      *
-     * @param lastWritten when the new database was last written to, or an earlier time
-     * @throws KafkaException if the broker does not answer
-     * @throws RegistryUnavailable if the schema registry does not
+     * @param lastWritten when the database was last written to, or an earlier time
+     * @throws KafkaException if the broker is unavailable
+     * @throws dev.paysaga.wire.RegistryUnavailable if the schema registry is
      */
-    public synchronized void again(Instant lastWritten) {
-        if (replacedNanos != null && System.nanoTime() - replacedNanos < SAME_REPLACEMENT.toNanos()) {
-            return;
-        }
-        Instant from = lastWritten.minusSeconds(RecoveryPoint.CLOCK_DIFFERENCE_SECONDS);
-        point.keep(from);
-        since = from;
+    public void again(Instant lastWritten) {
+        fence.close(lastWritten.minus(Fence.CLOCK_DIFFERENCE));
         finish();
-        replacedNanos = System.nanoTime();
     }
 
-    private int recover(Map<String, List<Published>> events) {
-        int count = 0;
-        var keys = new ArrayList<>(events.keySet());
-        for (int first = 0; first < keys.size(); first += BATCH_SIZE) {
-            var some = new LinkedHashMap<String, List<PublishedEvent>>();
-            var rows = new ArrayList<Published>();
-            for (String key : keys.subList(first, Math.min(keys.size(), first + BATCH_SIZE))) {
-                List<Published> ofKey = events.getOrDefault(key, List.of());
-                some.put(key, ofKey.stream().map(Published::event).toList());
-                rows.addAll(ofKey);
-            }
-            count += recoverTogether(some);
-            outbox.add(rows);
-        }
-        return count;
+    /** Refuses writes at once, because the database lacks something that it had committed, and recovers in the background. */
+    public void begin() {
+        fence.close(fence.read().since());
     }
 
-    private int recoverTogether(Map<String, List<PublishedEvent>> events) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return state.recover(events);
-            } catch (ConcurrencyFailureException e) {
-                if (attempt == TRIES) {
-                    throw e;
-                }
-            }
+    private boolean wasReplaced(State state) {
+        if (properties.afterEveryRestart() || !fence.server().equals(state.server())) {
+            return true;
         }
+        try {
+            return lacksEvents(state.since());
+        } catch (KafkaException e) {
+            if (!state.open()) {
+                fence.openForRequests(state);
+                log.warn(
+                        "The database was restarted and Kafka is unavailable. Requests are accepted without a comparison. If the database"
+                                + " was restored from a snapshot or a file copy, stop this service until Kafka is back");
+            }
+            throw e;
+        }
+    }
+
+    private boolean lacksEvents(Instant since) {
+        try {
+            return published.isAheadOfDatabase(since);
+        } catch (AuthorizationException e) {
+            log.error(
+                    "This service may not read the topics that it writes to ({}). Grant it READ: it needs them after a failover or a restore",
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    private void recover(State state) {
+        if (!recovering) {
+            log.warn(
+                    "The database was replaced. Requests get 503 until the events since {} have been recovered",
+                    state.since());
+        }
+        recovering = true;
+        published.awaitBroker();
+        pause(RELAY_ENDED);
+        listeners.publishEvent(new DatabaseReplaced(state.since()));
+        TransactionOperations transaction = fence.bypass(state);
+        if (restoration.needsPublishedEvents()) {
+            restoration.restorePublished(state.since(), transaction);
+        }
+        restoration.catchUp(transaction);
+        if (!restoration.needsPublishedEvents() && lacksEvents(state.since())) {
+            restoration.restorePublished(state.since(), transaction);
+        }
+        fence.open(state);
+        log.warn("Recovery has ended; requests are accepted again");
+    }
+
+    private void keepUpToDate(State state) {
+        LateComparison pending = late;
+        if (pending == null) {
+            fence.advance(state);
+        } else if (state.now().isAfter(pending.due())) {
+            if (lacksEvents(pending.since())) {
+                fence.close(pending.since());
+            }
+            late = null;
+        }
+    }
+
+    private static void pause(Duration time) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(time.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the service stops during a recovery; its next start continues it", e);
+        }
+    }
+
+    boolean isRecovering() {
+        return recovering;
+    }
+
+    Health health() {
+        String failure = problem;
+        return recovering
+                ? Health.down()
+                        .withDetail(
+                                "reason",
+                                "the database was replaced, and recovery "
+                                        + (failure == null ? "is running" : "is waiting: " + failure))
+                        .build()
+                : Health.up().build();
     }
 
     @Override
     public void stop() {
-        running = false;
+        watch.stop();
     }
 
     @Override
     public boolean isRunning() {
-        return running;
+        return watch.isRunning();
     }
 
     @Override
     public int getPhase() {
-        return BEFORE_THE_RELAY;
+        return PHASE;
     }
 }

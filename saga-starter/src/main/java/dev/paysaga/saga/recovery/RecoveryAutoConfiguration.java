@@ -2,24 +2,35 @@ package dev.paysaga.saga.recovery;
 
 import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.outbox.OutboxAutoConfiguration;
+import dev.paysaga.saga.web.FilterOrder;
+import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
+import dev.paysaga.saga.workorder.WorkOrders;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventCatalog;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Set;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/** Restores the state of services that have a {@link StateRecovery}. */
+/** Recovers the database after a failover or a restore. */
 @AutoConfiguration(
         after = {
             SagaAutoConfiguration.class,
@@ -27,30 +38,64 @@ import org.springframework.kafka.core.ConsumerFactory;
             KafkaAutoConfiguration.class,
             FlywayAutoConfiguration.class
         })
+@ConditionalOnBean({Outbox.class, ConsumerFactory.class})
+@EnableConfigurationProperties(RecoveryProperties.class)
 public final class RecoveryAutoConfiguration {
 
     @Bean
-    @ConditionalOnBean(StateRecovery.class)
+    RecoveryWorkOrders recoveryWorkOrders(
+            SagaProperties saga, WorkOrders workOrders, EventCatalog catalog, Outbox outbox) {
+        return new RecoveryWorkOrders(
+                saga.serviceName(),
+                new WorkOrderAnnouncer(saga.serviceName(), workOrders, catalog.operations(), outbox));
+    }
+
+    @Bean
     @DependsOnDatabaseInitialization
     Recovery recovery(
-            StateRecovery state,
-            SagaProperties properties,
+            ApplicationContext context,
+            SagaProperties saga,
+            RecoveryProperties properties,
             ConsumerFactory<?, ?> consumers,
             ConfluentWire wire,
             EventCatalog catalog,
             JdbcOperations jdbc,
-            ObjectProvider<MeterRegistry> meters) {
-        return new Recovery(
-                state,
-                new PublishedLog(
-                        consumers.getConfigurationProperties(),
-                        properties.serviceName(),
-                        Set.copyOf(properties.produces()),
-                        wire),
-                new MissingOutboxRows(jdbc, catalog),
-                new RecoveryPoint(jdbc),
+            PlatformTransactionManager transactions,
+            RecoveryWorkOrders workOrders) {
+        MeterRegistry meters = context.getBeanProvider(MeterRegistry.class).getIfAvailable(SimpleMeterRegistry::new);
+        var outbox = new MissingOutboxRows(jdbc, catalog);
+        var published = new PublishedLog(
+                consumers.getConfigurationProperties(), saga.serviceName(), Set.copyOf(saga.produces()), outbox);
+        var restoration = new Restoration(
+                context.getBeanProvider(StateRecovery.class).getIfAvailable(),
+                context.getBeanProvider(DecisionRecovery.class).getIfAvailable(),
+                context.getBeanProvider(ConsumedLog.class).getIfAvailable(),
+                published,
+                outbox,
+                wire,
+                workOrders,
                 Counter.builder("paysaga.recovered.aggregates")
                         .description("Aggregates restored from published events that the database did not know")
-                        .register(meters.getIfAvailable(SimpleMeterRegistry::new)));
+                        .register(meters));
+        var recovery = new Recovery(
+                new Fence(jdbc, new TransactionTemplate(transactions)), published, restoration, context, properties);
+        Gauge.builder("paysaga.recovering", recovery, any -> any.isRecovering() ? 1 : 0)
+                .description("1 while requests are refused because the database was replaced")
+                .register(meters);
+        return recovery;
+    }
+
+    /** The name is part of {@code /actuator/health}. */
+    @Bean
+    HealthIndicator recoveryHealthIndicator(Recovery recovery) {
+        return recovery::health;
+    }
+
+    @Bean
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    FilterRegistrationBean<RecoveryFilter> recoveryFilter(Recovery recovery) {
+        var registration = new FilterRegistrationBean<>(new RecoveryFilter(recovery));
+        registration.setOrder(FilterOrder.RECOVERY);
+        return registration;
     }
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Restores state that a database lacks from the events that its service has published. A service with a bean of this type reads
- * the latest records of its own topics at each start, before it processes requests and events. After an ordinary stop there is
- * nothing to restore; after a restore from a backup, all state since the backup.
+ * Restores aggregates that requests created or changed, from the events that their service has published. It is called after a
+ * failover or a restore with the events that the outbox lacks, while requests are refused. Consumed events are processed again
+ * afterwards; {@link DecisionRecovery} is for services that must prevent that.
  */
 public interface StateRecovery {
 

@@ -1,6 +1,6 @@
 /**
- * Restores the state that a database from a backup lacks from the events that the service has published. Start at
- * {@link dev.paysaga.saga.recovery.StateRecovery}.
+ * Notices that the database was replaced by a standby or a backup, refuses writes, and restores from Kafka what it lacks. Start at
+ * {@link dev.paysaga.saga.recovery.Recovery}.
  */
 @NullMarked
 package dev.paysaga.saga.recovery;

@@ -9,6 +9,8 @@ public final class FilterOrder {
     /** After Spring Security, so that requests without a valid token are refused before anything is read. */
     public static final int PROBLEMS = -60;
 
+    public static final int RECOVERY = -55;
+
     public static final int RATE_LIMIT = -50;
     public static final int OWNER_SHARE = -49;
 

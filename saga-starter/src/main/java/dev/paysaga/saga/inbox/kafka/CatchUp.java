@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -17,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
 
 /**
  * Processes again the events that a restored database lacks although the consumer groups have passed them, before the consumers
@@ -55,11 +58,29 @@ final class CatchUp {
      *
      * @throws RuntimeException if Kafka, the schema registry or the database does not answer
      */
-    void run() {
+    void toGroupOffsets() {
+        run(processor, CatchUp::groupOffsets);
+    }
+
+    /**
+     * As {@link #toGroupOffsets}, up to the ends of the topics: running lanes may be ahead of their committed offsets.
+     *
+     * @param transaction may write while the lanes may not
+     */
+    void toEnds(TransactionOperations transaction) {
+        run(processor.in(transaction), (consumer, known) -> consumer.endOffsets(known.keySet(), TIMEOUT));
+    }
+
+    /** The offsets up to which a lane catches up. */
+    private interface Target {
+        Map<TopicPartition, Long> offsets(Consumer<?, ?> ofGroup, Map<TopicPartition, Stored> known);
+    }
+
+    private void run(InboxProcessor processing, Target target) {
         var starts = new HashMap<TopicPartition, Long>();
         var ends = new HashMap<TopicPartition, Long>();
         for (LaneProgress lane : lanes) {
-            Map<TopicPartition, Long> passed = passed(lane, starts);
+            Map<TopicPartition, Long> passed = passed(lane, target, starts);
             ends.putAll(passed);
             lane.positions().catchUpBegins(passed);
         }
@@ -69,14 +90,14 @@ final class CatchUp {
         long events = ends.values().stream().mapToLong(Long::longValue).sum()
                 - starts.values().stream().mapToLong(Long::longValue).sum();
         log.warn(
-                "The database may lack {} events that the consumer groups have passed; they are processed again before new ones."
-                        + " This is normal after a restore from a backup and, with few events, after a crash",
+                "The database may lack {} events of its topics; they are processed before new ones."
+                        + " This is normal after a failover or a restore and, with few events, after a crash",
                 events);
-        process(starts, ends);
+        process(processing, starts, ends);
         log.info("Caught up with {} events", events);
     }
 
-    private void process(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+    private void process(InboxProcessor processing, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         try (var consumer = consumer(Map.of())) {
             var records = new MergedRecords(consumer, starts, ends);
             for (var batch = records.next(batchSize); !batch.isEmpty(); batch = records.next(batchSize)) {
@@ -84,7 +105,7 @@ final class CatchUp {
                 for (ConsumerRecord<byte[], byte[]> event : batch) {
                     next.put(new TopicPartition(event.topic(), event.partition()), event.offset() + 1);
                 }
-                processor.process(batch, () -> {}, new PollPosition() {
+                processing.process(batch, () -> {}, new PollPosition() {
                     @Override
                     public void compare() {}
 
@@ -112,11 +133,11 @@ final class CatchUp {
     }
 
     /**
-     * The offsets that the lane had reached in partitions where the database is behind, limited to the ends of the topics.
+     * The target's offsets in partitions where the database is behind them.
      *
      * @param starts the offsets of the database are added to it
      */
-    private Map<TopicPartition, Long> passed(LaneProgress lane, Map<TopicPartition, Long> starts) {
+    private Map<TopicPartition, Long> passed(LaneProgress lane, Target target, Map<TopicPartition, Long> starts) {
         Map<TopicPartition, Stored> known = lane.positions().stored();
         known.keySet().removeIf(partition -> !lane.consumes(partition.topic()));
         if (known.isEmpty()) {
@@ -124,13 +145,9 @@ final class CatchUp {
         }
         var passed = new HashMap<TopicPartition, Long>();
         try (var consumer = consumer(Map.of(ConsumerConfig.GROUP_ID_CONFIG, lane.group()))) {
-            Map<TopicPartition, Long> ends = consumer.endOffsets(known.keySet(), TIMEOUT);
-            Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(known.keySet(), TIMEOUT);
+            Map<TopicPartition, Long> ends = target.offsets(consumer, known);
             known.forEach((partition, stored) -> {
-                OffsetAndMetadata group = committed.get(partition);
-                long end = Math.min(
-                        Math.max(stored.passed(), group == null ? 0 : group.offset()),
-                        ends.getOrDefault(partition, 0L));
+                long end = ends.getOrDefault(partition, 0L);
                 if (stored.next() < end) {
                     starts.put(partition, stored.next());
                     passed.put(partition, end);
@@ -139,6 +156,30 @@ final class CatchUp {
             });
         }
         return passed;
+    }
+
+    /**
+     * The group's offsets where the database is behind them, limited to the ends of the topics. A partition without a leader is left to
+     * its lane, which compares when it gets the partition: it must not keep the other partitions waiting.
+     */
+    static Map<TopicPartition, Long> groupOffsets(Consumer<?, ?> consumer, Map<TopicPartition, Stored> known) {
+        Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(known.keySet(), TIMEOUT);
+        var passed = new HashMap<TopicPartition, Long>();
+        known.forEach((partition, stored) -> {
+            OffsetAndMetadata group = committed.get(partition);
+            long offset = Math.max(stored.passed(), group == null ? 0 : group.offset());
+            if (stored.next() < offset && hasLeader(consumer, partition)) {
+                passed.put(partition, offset);
+            }
+        });
+        consumer.endOffsets(Set.copyOf(passed.keySet()), TIMEOUT)
+                .forEach((partition, end) -> passed.merge(partition, end, Math::min));
+        return passed;
+    }
+
+    private static boolean hasLeader(Consumer<?, ?> consumer, TopicPartition partition) {
+        return consumer.partitionsFor(partition.topic(), TIMEOUT).stream()
+                .anyMatch(info -> info.partition() == partition.partition() && info.leader() != null);
     }
 
     private KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> further) {

@@ -6,6 +6,7 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.Preparation;
 import dev.paysaga.saga.parking.ParkedEvents;
+import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.saga.recovery.Recovery;
 import dev.paysaga.saga.relay.OutboxRelay;
 import dev.paysaga.wire.ConfluentWire;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
@@ -66,8 +68,19 @@ public final class ConsumerConfiguration {
                                 "comparing the database with published events",
                                 () -> recovery.ifAvailable(Recovery::finish)),
                         new Preparation(
-                                "catching up with events that the database does not know", lanes.catchUp()::run)),
+                                "catching up with events that the database does not know", lanes::catchUpWithGroups)),
                 lanes.containers());
+    }
+
+    @Bean
+    @ConditionalOnBean(Participant.class)
+    ConsumedLog consumedLog(
+            SagaProperties properties,
+            Participant<?> participant,
+            InboxProcessor processor,
+            JdbcOperations jdbc,
+            LaneContainers lanes) {
+        return new LaneRecovery(properties, participant, processor, jdbc, lanes.catchUp());
     }
 
     @Bean
@@ -123,7 +136,7 @@ public final class ConsumerConfiguration {
                     processor.getObject(),
                     limit,
                     jdbc,
-                    since -> recovery.ifAvailable(state -> state.again(since)),
+                    () -> recovery.ifAvailable(Recovery::begin),
                     consumers.getConfigurationProperties(),
                     meters.getIfAvailable(SimpleMeterRegistry::new));
         }

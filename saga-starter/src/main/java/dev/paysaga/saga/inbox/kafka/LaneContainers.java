@@ -9,7 +9,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,11 +16,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
@@ -38,11 +37,14 @@ import org.springframework.kafka.listener.ContainerProperties.AckMode;
  * The listener containers of a service, one for each lane that has topics. {@link ConsumerLifecycle} starts them.
  *
  * @param topics of all containers
- * @param catchUp must run before they start
+ * @param catchUp must run before they start; null if consumers are disabled
  */
-record LaneContainers(List<LaneContainer> containers, Set<String> topics, Runnable catchUp) {
+record LaneContainers(
+        List<LaneContainer> containers,
+        Set<String> topics,
+        @Nullable CatchUp catchUp) {
 
-    static final LaneContainers NONE = new LaneContainers(List.of(), Set.of(), () -> {});
+    static final LaneContainers NONE = new LaneContainers(List.of(), Set.of(), null);
 
     private static final String READ_COMMITTED = IsolationLevel.READ_COMMITTED.toString();
 
@@ -80,7 +82,7 @@ record LaneContainers(List<LaneContainer> containers, Set<String> topics, Runnab
     private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(5);
 
     /**
-     * @param databaseReplaced called with the time at which the database was last written to, if it was replaced
+     * @param databaseReplaced called if the database lacks offsets that it had confirmed
      * @param consumerSettings of the application's Kafka consumers
      */
     static LaneContainers of(
@@ -89,7 +91,7 @@ record LaneContainers(List<LaneContainer> containers, Set<String> topics, Runnab
             InboxProcessor processor,
             CompensationLimit limit,
             JdbcOperations jdbc,
-            Consumer<Instant> databaseReplaced,
+            Runnable databaseReplaced,
             Map<String, Object> consumerSettings,
             MeterRegistry meters) {
         var retry = new BlockingRetry(
@@ -130,7 +132,13 @@ record LaneContainers(List<LaneContainer> containers, Set<String> topics, Runnab
         }
         var catchUp = new CatchUp(
                 processor, allProgress, consumerSettings, properties.consumer().maxPollRecords());
-        return new LaneContainers(List.copyOf(containers), Set.copyOf(topics), catchUp::run);
+        return new LaneContainers(List.copyOf(containers), Set.copyOf(topics), catchUp);
+    }
+
+    void catchUpWithGroups() {
+        if (catchUp != null) {
+            catchUp.toGroupOffsets();
+        }
     }
 
     boolean haveStarted() {
@@ -144,7 +152,7 @@ record LaneContainers(List<LaneContainer> containers, Set<String> topics, Runnab
                 .register(meters);
     }
 
-    private static String group(SagaProperties properties, Lane lane) {
+    static String group(SagaProperties properties, Lane lane) {
         return properties.serviceName() + "." + name(lane);
     }
 

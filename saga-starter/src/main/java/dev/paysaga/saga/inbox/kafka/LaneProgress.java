@@ -8,7 +8,6 @@ import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +46,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     private final Lane lane;
     private final Set<String> topics;
     private final LanePositions positions;
-    private final java.util.function.Consumer<Instant> databaseReplaced;
+    private final Runnable databaseReplaced;
     private final Counter readAgain;
 
     /** The next offsets that the database has confirmed to this process. */
@@ -58,13 +57,8 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     private volatile long storedNanos = System.nanoTime();
 
-    /** @param databaseReplaced called with the time at which the database was last written to, if it was replaced */
-    LaneProgress(
-            Lane lane,
-            Set<String> topics,
-            LanePositions positions,
-            java.util.function.Consumer<Instant> databaseReplaced,
-            Counter readAgain) {
+    /** @param databaseReplaced called if the database lacks offsets that it had confirmed */
+    LaneProgress(Lane lane, Set<String> topics, LanePositions positions, Runnable databaseReplaced, Counter readAgain) {
         this.databaseReplaced = databaseReplaced;
         this.lane = lane;
         this.topics = Set.copyOf(topics);
@@ -150,11 +144,11 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     /**
      * Lets the lane read again from the database's offsets. If the database had confirmed higher ones to this process, it was
-     * replaced, and state that no consumed event contains is restored first.
+     * replaced, and all lanes wait for a recovery.
      */
     void goBack(DatabaseBehind behind) {
         if (behind.known().keySet().stream().anyMatch(confirmed::containsKey)) {
-            databaseReplaced.accept(behind.since());
+            databaseReplaced.run();
         }
         behind.known().forEach((partition, known) -> {
             Long before = processed.put(partition, known);
@@ -234,7 +228,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
             seek(consumer, behind);
         } catch (RuntimeException e) {
             log.warn(
-                    "The database was replaced by an older copy, and its state could not be restored yet; this is retried: {}",
+                    "The database was replaced by an older copy, and its recovery could not be started; this is retried: {}",
                     e.toString());
         }
     }

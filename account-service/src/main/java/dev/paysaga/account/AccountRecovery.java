@@ -1,0 +1,238 @@
+package dev.paysaga.account;
+
+import dev.paysaga.account.domain.Account;
+import dev.paysaga.account.domain.AccountWorkOrder;
+import dev.paysaga.account.domain.AdjustmentDecision;
+import dev.paysaga.account.domain.Decision;
+import dev.paysaga.account.domain.Payment;
+import dev.paysaga.account.domain.PaymentAccounts;
+import dev.paysaga.account.domain.PublishedAdjustments;
+import dev.paysaga.account.domain.PublishedDecisions;
+import dev.paysaga.account.store.AccountStore;
+import dev.paysaga.account.store.LockRequest;
+import dev.paysaga.account.store.LockedPayments;
+import dev.paysaga.account.store.PaymentBatches;
+import dev.paysaga.account.store.UncoveredHolds;
+import dev.paysaga.events.Amounts;
+import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PostToSuspense;
+import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.events.StockReserved;
+import dev.paysaga.events.WorkOrderOpened;
+import dev.paysaga.events.WorkOrderResolved;
+import dev.paysaga.saga.ImpossibleTransition;
+import dev.paysaga.saga.Names;
+import dev.paysaga.saga.outbox.Announcement;
+import dev.paysaga.saga.outbox.Outbox;
+import dev.paysaga.saga.recovery.DecisionRecovery;
+import dev.paysaga.saga.recovery.LostHistory;
+import dev.paysaga.saga.recovery.LostHistory.Step;
+import dev.paysaga.saga.recovery.RecoveryWorkOrders;
+import dev.paysaga.saga.state.Actor;
+import dev.paysaga.saga.state.Cause;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
+import org.apache.avro.specific.SpecificRecordBase;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Restores the payments and postings that a replaced database lacks; {@link PublishedDecisions} derives them. */
+@Component
+final class AccountRecovery implements DecisionRecovery {
+
+    private static final Cause RECOVERY = Cause.of("Recovery", Actor.job("account-recovery"));
+
+    private static final Logger log = LoggerFactory.getLogger(AccountRecovery.class);
+
+    private final PaymentBatches payments;
+    private final AccountStore accounts;
+    private final UncoveredHolds uncovered;
+    private final RecoveryWorkOrders workOrders;
+    private final Outbox outbox;
+
+    AccountRecovery(
+            PaymentBatches payments,
+            AccountStore accounts,
+            UncoveredHolds uncovered,
+            RecoveryWorkOrders workOrders,
+            Outbox outbox) {
+        this.payments = payments;
+        this.accounts = accounts;
+        this.uncovered = uncovered;
+        this.workOrders = workOrders;
+        this.outbox = outbox;
+    }
+
+    @Override
+    public Set<UUID> restore(List<LostHistory> histories) {
+        var causes = new HashSet<UUID>();
+        for (List<Step> round : LostHistory.rounds(histories, PublishedDecisions::stage)) {
+            List<Step> holds = round.stream()
+                    .filter(step -> step.event().body() instanceof PaymentAuthorized)
+                    .toList();
+            createLostAccounts(holds.stream()
+                    .flatMap(step -> decisions(step).reserved().stream())
+                    .toList());
+            LockedPayments locked = payments.lock(
+                    round.stream().flatMap(AccountRecovery::lockRequests).toList());
+            var overdrawing = new ArrayList<UUID>();
+            for (Step step : round) {
+                try {
+                    if (restoreAdjustment(step, locked) || restorePayment(step, locked, overdrawing)) {
+                        causes.add(step.event().cause());
+                    }
+                } catch (ImpossibleTransition e) {
+                    log.error(
+                            "ALARM: published event {} cannot be restored: {}",
+                            step.event().id(),
+                            e.getMessage());
+                    causes.add(step.event().cause());
+                    report(step, locked);
+                }
+            }
+            payments.save(locked);
+            uncovered.add(overdrawing);
+        }
+        return causes;
+    }
+
+    /** No event names the merchant's own account, so it gets a new name. */
+    private void createLostAccounts(List<StockReserved> requests) {
+        LockedPayments locked =
+                payments.lock(requests.stream().map(LockRequest::of).toList());
+        for (StockReserved request : requests) {
+            PaymentAccounts found = locked.accounts(request);
+            boolean unseen = locked.payment(request.getOrderId()).status() == Payment.Status.UNSEEN;
+            String currency = request.getCurrency();
+            if (unseen && found.payer() == null) {
+                accounts.create(Account.open(
+                        request.getMerchantId(),
+                        Names.normalized(request.getPayerAccountId()),
+                        Account.Kind.WALLET,
+                        currency));
+            }
+            if (unseen && found.merchant() == null) {
+                accounts.create(Account.open(
+                        request.getMerchantId(), "recovered-" + currency, Account.Kind.MERCHANT, currency));
+            }
+        }
+    }
+
+    /** @return whether the event's cause has had its effect */
+    private boolean restorePayment(Step step, LockedPayments locked, List<UUID> overdrawing) {
+        SpecificRecord published = step.event().body();
+        PublishedDecisions decisions = decisions(step);
+        Payment payment = locked.payment(orderId(step));
+        PaymentAccounts before = decisions
+                .reserved()
+                .filter(any -> payment.status() == Payment.Status.UNSEEN)
+                .map(locked::accounts)
+                .orElseGet(() -> locked.accounts(payment));
+        AccountWorkOrder workOrder = decisions
+                .resolution()
+                .map(command -> locked.workOrder(command.getWorkOrderId()))
+                .orElse(null);
+        Decision decision = decisions.restore(published, workOrder, payment, before);
+        locked.record(step.event().cause(), cause(step), payment, decision);
+        Account payer = decision.accounts().payer();
+        if (published instanceof PaymentAuthorized && payer != null && payer.overdrawn()) {
+            overdrawing.add(payment.orderId());
+        }
+        if (decision.events().size() > decisions.together().size()) {
+            // The relay ended between the topics of one decision. The ids derive from the cause, so none is doubled.
+            outbox.append(Announcement.of(step.event().cause(), decision.events()));
+        }
+        return !(published instanceof WorkOrderOpened || published instanceof WorkOrderResolved)
+                || !decision.events().isEmpty();
+    }
+
+    /** @return false if the event is about no difference */
+    private static boolean restoreAdjustment(Step step, LockedPayments locked) {
+        SpecificRecord command = step.history().received().get(step.event().cause());
+        if (step.event().body() instanceof WorkOrderOpened opened && PublishedAdjustments.isPosting(opened)) {
+            if (locked.workOrder(opened.getWorkOrderId()) == null) {
+                AdjustmentDecision repeated = command == null
+                        ? null
+                        : AccountParticipant.decideAboutDifference(command, locked.payment(orderId(step)), locked);
+                locked.record(cause(step), PublishedAdjustments.posting(opened, repeated));
+            }
+            return true;
+        }
+        if (step.event().body() instanceof WorkOrderResolved) {
+            ResolveWorkOrder resolution = command instanceof ResolveWorkOrder own
+                    ? own
+                    : decisions(step).resolution().orElseThrow();
+            AdjustmentDecision repeated =
+                    AccountParticipant.decideAboutDifference(resolution, locked.payment(orderId(step)), locked);
+            if (repeated != null) {
+                locked.record(cause(step), PublishedAdjustments.resolution(resolution, command != null, repeated));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void report(Step step, LockedPayments locked) {
+        var event = (SpecificRecordBase) step.event().body();
+        String what = switch (event) {
+            case WorkOrderOpened opened -> opened.getDetail();
+            case WorkOrderResolved resolved -> {
+                AccountWorkOrder workOrder = locked.workOrder(resolved.getWorkOrderId());
+                yield resolved.getActor() + " had resolved work order " + resolved.getWorkOrderId() + " with "
+                        + resolved.getAction() + "; resolve it the same way again"
+                        + (workOrder == null ? "" : ". " + workOrder.detail());
+            }
+            default ->
+                event.getSchema().getName()
+                        + (event.hasField("refundNo") ? " " + event.get("refundNo") : "")
+                        + (event.hasField("amount")
+                                ? " of "
+                                        + Amounts.format(
+                                                (Long) event.get("amount"),
+                                                event.get("currency").toString())
+                                : "")
+                        + " does not fit " + locked.payment(orderId(step));
+        };
+        workOrders.notRecovered(
+                step.event().id(), orderId(step), event.get("merchantId").toString(), what);
+    }
+
+    private static Stream<LockRequest> lockRequests(Step step) {
+        var requests = new ArrayList<>(List.of(LockRequest.of(orderId(step))));
+        decisions(step).reserved().map(LockRequest::of).ifPresent(requests::add);
+        decisions(step).resolution().map(LockRequest::of).ifPresent(requests::add);
+        if (step.event().body() instanceof WorkOrderOpened opened) {
+            requests.add(new LockRequest(opened.getOrderId(), null, Set.of(opened.getWorkOrderId()), null, null));
+        }
+        switch (step.history().received().get(step.event().cause())) {
+            case PostToSuspense command -> requests.add(LockRequest.of(command));
+            case ResolveWorkOrder command -> requests.add(LockRequest.of(command));
+            case null, default -> {}
+        }
+        return requests.stream();
+    }
+
+    private static Cause cause(Step step) {
+        return step.history().received().get(step.event().cause()) instanceof PostToSuspense command
+                ? RECOVERY.by(Actor.operator(command.getActor()))
+                : decisions(step)
+                        .resolution()
+                        .map(command -> RECOVERY.by(Actor.operator(command.getActor())))
+                        .orElse(RECOVERY);
+    }
+
+    private static PublishedDecisions decisions(Step step) {
+        return new PublishedDecisions(
+                step.history().decision(step.event()), step.history().received().values());
+    }
+
+    private static UUID orderId(Step step) {
+        return UUID.fromString(step.history().key());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.paysaga.account.domain;
+
+import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.events.WorkOrderOpened;
+import dev.paysaga.saga.ImpossibleTransition;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restores operators' decisions about differences, as {@link PublishedDecisions} does for payments. Their events do not name the
+ * account, so a decision is restored only if the ordinary reaction still has the published outcome.
+ */
+public final class PublishedAdjustments {
+
+    private PublishedAdjustments() {}
+
+    /** Whether this event reports that a difference was posted, or refused. */
+    public static boolean isPosting(WorkOrderOpened published) {
+        return Stream.of(AccountWorkOrder.Kind.values())
+                .anyMatch(kind -> kind.isDifference() && kind.name().equals(published.getKind()));
+    }
+
+    /**
+     * @param repeated the decision about the same command now; null if the command came over HTTP
+     * @throws ImpossibleTransition if money was moved that cannot be moved again
+     */
+    public static AdjustmentDecision posting(WorkOrderOpened published, @Nullable AdjustmentDecision repeated) {
+        var refused = AccountWorkOrder.Kind.DIFFERENCE_NOT_POSTED;
+        if (published.getKind().equals(refused.name())) {
+            return AdjustmentDecision.of(new AccountWorkOrder(
+                    published.getWorkOrderId(),
+                    refused,
+                    published.getOrderId(),
+                    published.getMerchantId(),
+                    null,
+                    null,
+                    0,
+                    published.getDetail(),
+                    null));
+        }
+        if (repeated == null || repeated.transfers().isEmpty()) {
+            throw new ImpossibleTransition("an account that is unknown or refuses the posting", published);
+        }
+        return repeated;
+    }
+
+    /**
+     * @param complete whether the command is the operator's own; one derived from its outcome lacks the account of a PAY_OUT
+     * @param repeated the decision about the command now
+     * @throws ImpossibleTransition if money was moved that cannot be moved again
+     */
+    public static AdjustmentDecision resolution(
+            ResolveWorkOrder command, boolean complete, AdjustmentDecision repeated) {
+        boolean accountUnknown = !complete && ResolutionAction.of(command.getAction()) == ResolutionAction.PAY_OUT;
+        if (accountUnknown || repeated.workOrders().stream().anyMatch(AccountWorkOrder::isOpen)) {
+            throw new ImpossibleTransition("an account that is unknown or refuses the posting", command);
+        }
+        return repeated;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.paysaga.saga.inbox.kafka;
+
+import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.inbox.InboxProcessor;
+import dev.paysaga.saga.inbox.Participant;
+import dev.paysaga.saga.recovery.ConsumedLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.avro.specific.SpecificRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.transaction.support.TransactionOperations;
+
+/** Gives a recovery access to the topics, positions and inbox of the lanes. */
+final class LaneRecovery implements ConsumedLog {
+
+    private final Set<String> topics = new HashSet<>();
+    private final List<LanePositions> positions = new ArrayList<>();
+    private final InboxProcessor processor;
+    private final @Nullable CatchUp catchUp;
+
+    /** @param catchUp null if this replica's consumers are disabled */
+    LaneRecovery(
+            SagaProperties properties,
+            Participant<?> participant,
+            InboxProcessor processor,
+            JdbcOperations jdbc,
+            @Nullable CatchUp catchUp) {
+        participant.topics().forEach((lane, ofLane) -> {
+            topics.addAll(ofLane);
+            positions.add(new LanePositions(jdbc, LaneContainers.group(properties, lane)));
+        });
+        this.processor = processor;
+        this.catchUp = catchUp;
+    }
+
+    @Override
+    public Set<String> topics() {
+        return topics;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> positions() {
+        var next = new HashMap<TopicPartition, Long>();
+        positions.forEach(lane -> lane.stored().forEach((partition, stored) -> next.put(partition, stored.next())));
+        return next;
+    }
+
+    @Override
+    public Map<UUID, SpecificRecord> decode(List<ConsumerRecord<byte[], byte[]>> records) {
+        return processor.decode(records);
+    }
+
+    @Override
+    public void markProcessed(List<ConsumerRecord<byte[], byte[]>> records, Set<UUID> causes) {
+        processor.markProcessed(records, causes);
+    }
+
+    @Override
+    public void catchUp(TransactionOperations transaction) {
+        if (catchUp != null) {
+            catchUp.toEnds(transaction);
+        }
+    }
+}

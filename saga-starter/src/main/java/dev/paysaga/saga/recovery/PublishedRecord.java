@@ -1,0 +1,63 @@
+package dev.paysaga.saga.recovery;
+
+import dev.paysaga.wire.CloudEventHeaders;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** A Kafka record that this service has published. Its payload is not decoded, so reading it needs no schema registry. */
+record PublishedRecord(UUID id, UUID cause, Instant at, ConsumerRecord<byte[], byte[]> record) {
+
+    /** Empty if the relay of this service did not write the record. */
+    static Optional<PublishedRecord> of(ConsumerRecord<byte[], byte[]> record, String service) {
+        if (record.key() == null || !header(record, CloudEventHeaders.SOURCE).equals("/paysaga/" + service)) {
+            return Optional.empty();
+        }
+        try {
+            UUID id = UUID.fromString(header(record, CloudEventHeaders.ID));
+            String cause = header(record, CloudEventHeaders.CAUSATION_ID);
+            return Optional.of(new PublishedRecord(
+                    id,
+                    cause.isEmpty() ? id : UUID.fromString(cause),
+                    Instant.parse(header(record, CloudEventHeaders.TIME)),
+                    record));
+        } catch (IllegalArgumentException | DateTimeException notOurs) {
+            return Optional.empty();
+        }
+    }
+
+    String key() {
+        return text(record.key());
+    }
+
+    String type() {
+        return header(record, CloudEventHeaders.TYPE);
+    }
+
+    /** Headers that the relay takes from the column {@code headers}. */
+    Map<String, String> furtherHeaders() {
+        var headers = new HashMap<String, String>();
+        for (Header header : record.headers()) {
+            if (!header.key().startsWith("ce_")) {
+                headers.put(header.key(), text(header.value()));
+            }
+        }
+        return headers;
+    }
+
+    static String text(byte @Nullable [] bytes) {
+        return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private static String header(ConsumerRecord<byte[], byte[]> record, String name) {
+        Header header = record.headers().lastHeader(name);
+        return header == null ? "" : text(header.value());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.paysaga.saga.recovery;
+
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.StorableText;
+import dev.paysaga.saga.workorder.WorkOrder;
+import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Opens work orders for what a recovery cannot restore, in the caller's transaction. */
+public final class RecoveryWorkOrders {
+
+    /** Kind: the database went back in time, so requests that published no event are gone. */
+    public static final String REQUESTS_LOST = "REQUESTS_LOST";
+
+    /** Kind: a published decision could not be restored. */
+    public static final String NOT_RECOVERED = "NOT_RECOVERED";
+
+    private final String service;
+    private final WorkOrderAnnouncer announcer;
+
+    RecoveryWorkOrders(String service, WorkOrderAnnouncer announcer) {
+        this.service = service;
+        this.announcer = announcer;
+    }
+
+    /**
+     * Reports a published event whose effect could not be restored, once.
+     *
+     * @param what the decision with its amounts, and why it could not be restored
+     */
+    public void notRecovered(UUID eventId, UUID aggregateId, @Nullable String merchantId, String what) {
+        announcer.openAll(List.of(WorkOrder.about(
+                EventIds.derive(eventId, service, NOT_RECOVERED, 0),
+                NOT_RECOVERED,
+                aggregateId,
+                merchantId,
+                StorableText.of("The database of " + service + " lost a published decision that cannot be restored. "
+                        + what + ". Correct the books, then close this work order with WRITE_OFF."))));
+    }
+
+    void requestsLost(Instant since) {
+        UUID id = EventIds.named(since.toEpochMilli(), service + "/" + REQUESTS_LOST);
+        announcer.openAll(
+                List.of(
+                        WorkOrder.about(
+                                id,
+                                REQUESTS_LOST,
+                                id,
+                                null,
+                                "The database of " + service
+                                        + " was replaced by an older copy. Published events were restored, but requests"
+                                        + " accepted after " + since.truncatedTo(ChronoUnit.SECONDS)
+                                        + " that published no event may be lost."
+                                        + " Have clients send them again with their original numbers, then close this work order with WRITE_OFF.")));
+    }
+}
