@@ -83,3 +83,11 @@ groups:
         annotations:
           runbook: docs/runbook.md#booksnotcompared
           summary: "No reconciliation has been done for {{ $value }} s"
+
+      - alert: RecoveryWaits
+        expr: paysaga_recovering > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          runbook: docs/runbook.md#recoverywaits
+          summary: "{{ $labels.service }} refuses requests until it has recovered from a database failover or restore"
