@@ -16,6 +16,10 @@
 
     <dependencies>
         <dependency>
+            <groupId>dev.paysaga</groupId>
+            <artifactId>shared-events</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
         </dependency>

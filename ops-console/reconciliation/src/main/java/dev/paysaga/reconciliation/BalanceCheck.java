@@ -1,6 +1,7 @@
 package dev.paysaga.reconciliation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.events.Amounts;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,7 +101,13 @@ final class BalanceCheck {
         accounts.forEach(this::checkSums);
         sums.forEach((currency, sum) -> {
             if (sum.signum() != 0) {
-                findings.add("ledger-does-not-sum-to-zero", currency, null, "sum " + sum, currency, sum);
+                findings.add(
+                        "ledger-does-not-sum-to-zero",
+                        currency,
+                        null,
+                        "sum " + Amounts.format(sum, currency),
+                        currency,
+                        sum);
             }
         });
         coveredSuspense();
@@ -128,7 +135,8 @@ final class BalanceCheck {
             differ(
                     "wallet-overdrawn",
                     account,
-                    "posted " + account.postedByTransfers() + " is less than held " + account.heldByTransfers(),
+                    "posted " + Amounts.format(account.postedByTransfers(), account.currency()) + " is less than held "
+                            + Amounts.format(account.heldByTransfers(), account.currency()),
                     free);
         }
     }
@@ -141,7 +149,8 @@ final class BalanceCheck {
             differ(
                     "merchant-overdrawn",
                     account,
-                    "posted " + account.postedByTransfers() + ", captured past the account " + past,
+                    "posted " + Amounts.format(account.postedByTransfers(), account.currency())
+                            + ", captured past the account " + Amounts.format(past, account.currency()),
                     left);
         }
     }
@@ -160,7 +169,8 @@ final class BalanceCheck {
                         "suspense-not-covered",
                         currency,
                         null,
-                        "in suspense " + found + ", open work orders " + expected,
+                        "in suspense " + Amounts.format(found, currency) + ", open work orders "
+                                + Amounts.format(expected, currency),
                         currency,
                         found.subtract(expected));
             }
@@ -179,8 +189,11 @@ final class BalanceCheck {
             String work = adjustment.workOrder().toString();
             String state = about == null
                     ? "there is no such work order"
-                    : adjustment.owed() == null ? "the work order is resolved" : "the work order is about " + expected;
-            String detail = "in suspense for work order " + work + " " + found + ", and " + state;
+                    : adjustment.owed() == null
+                            ? "the work order is resolved"
+                            : "the work order is about " + Amounts.format(expected, adjustment.currency());
+            String detail = "in suspense for work order " + work + " " + Amounts.format(found, adjustment.currency())
+                    + ", and " + state;
             findings.add(
                     "adjustment-not-covered",
                     work,
@@ -253,7 +266,12 @@ final class BalanceCheck {
 
     private void equal(String rule, Account account, String what, BigInteger stored, BigInteger added) {
         if (!stored.equals(added)) {
-            differ(rule, account, what + " " + stored + ", transfers say " + added, stored.subtract(added));
+            differ(
+                    rule,
+                    account,
+                    what + " " + Amounts.format(stored, account.currency()) + ", transfers say "
+                            + Amounts.format(added, account.currency()),
+                    stored.subtract(added));
         }
     }
 

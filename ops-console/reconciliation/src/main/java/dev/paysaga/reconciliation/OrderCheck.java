@@ -8,6 +8,7 @@ import static dev.paysaga.reconciliation.OrderState.REFUNDED;
 import static dev.paysaga.reconciliation.OrderState.REFUNDING;
 import static dev.paysaga.reconciliation.OrderState.TERMINAL;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.reconciliation.StatementRows.Line;
 import dev.paysaga.reconciliation.StatementRows.Notification;
 import dev.paysaga.reconciliation.StatementRows.Order;
@@ -160,7 +161,8 @@ final class OrderCheck {
                 differ(
                         "order-without-its-capture",
                         order,
-                        "ordered " + order.amount() + " " + order.currency() + ", captured " + amounts(captures),
+                        "ordered " + Amounts.format(order.amount(), order.currency()) + ", captured "
+                                + amounts(captures),
                         captured - order.amount());
             }
         }
@@ -175,14 +177,15 @@ final class OrderCheck {
                 differ(
                         "settled-without-hold",
                         order,
-                        end.kind() + " " + end.id() + " of " + end.amount(),
+                        end.kind() + " " + end.id() + " of " + Amounts.format(end.amount(), end.currency()),
                         end.amount());
             } else {
                 if (hold.amount() != end.amount() || !hold.debit().equals(end.debit())) {
                     differ(
                             "settled-differs-from-hold",
                             order,
-                            end.kind() + " " + end.id() + " of " + end.amount() + ", held " + hold.amount(),
+                            end.kind() + " " + end.id() + " of " + Amounts.format(end.amount(), end.currency())
+                                    + ", held " + Amounts.format(hold.amount(), hold.currency()),
                             end.amount() - hold.amount());
                 }
                 if (!settled.add(hold.id())) {
@@ -260,7 +263,8 @@ final class OrderCheck {
                             order.id(),
                             refund.key(),
                             order.merchant(),
-                            "refunded " + refund.amount() + ", paid back " + paid,
+                            "refunded " + Amounts.format(refund.amount(), order.currency()) + ", paid back "
+                                    + Amounts.format(paid, order.currency()),
                             order.currency(),
                             paid - refund.amount());
                 }
@@ -273,11 +277,18 @@ final class OrderCheck {
             differ(
                     "refunded-amount-differs",
                     order,
-                    "order says " + order.refunded() + ", its refunds " + completed + ", the ledger " + byLedger,
+                    "order says " + Amounts.format(order.refunded(), order.currency()) + ", its refunds "
+                            + Amounts.format(completed, order.currency()) + ", the ledger "
+                            + Amounts.format(byLedger, order.currency()),
                     order.refunded() - byLedger);
         }
         if (byLedger > order.amount()) {
-            differ("refunds-exceed-capture", order, byLedger + " of " + order.amount(), byLedger - order.amount());
+            differ(
+                    "refunds-exceed-capture",
+                    order,
+                    Amounts.format(byLedger, order.currency()) + " of "
+                            + Amounts.format(order.amount(), order.currency()),
+                    byLedger - order.amount());
         }
         int derived = derived(order, ofOrder, completed);
         if (CONFIRMED_OR_LATER.contains(order.state()) && order.state() != CONFIRMED && order.state() != derived) {
@@ -400,7 +411,7 @@ final class OrderCheck {
                         transfer.id(),
                         transfer.id().toString(),
                         null,
-                        transfer.kind() + " of " + transfer.amount(),
+                        transfer.kind() + " of " + Amounts.format(transfer.amount(), transfer.currency()),
                         transfer.currency(),
                         transfer.amount()));
     }
@@ -444,6 +455,8 @@ final class OrderCheck {
     private static String amounts(List<Transfer> transfers) {
         return transfers.isEmpty()
                 ? "nothing"
-                : transfers.stream().map(Transfer::amount).toList().toString();
+                : transfers.stream()
+                        .map(transfer -> Amounts.format(transfer.amount(), transfer.currency()))
+                        .collect(Collectors.joining(" and "));
     }
 }

@@ -1,6 +1,7 @@
 package dev.paysaga.reconciliation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.events.Amounts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,7 +64,7 @@ public final class RestoreCheck {
                         new Missing(
                                 text(payment, "merchantId") + "/" + order,
                                 "account has a payment of "
-                                        + payment.path("amount").asLong() + " " + text(payment, "currency")
+                                        + Amounts.format(payment.path("amount").asLong(), text(payment, "currency"))
                                         + " for this order, which order-service does not know",
                                 ""));
             }
@@ -114,11 +115,11 @@ public final class RestoreCheck {
             if (least > 0) {
                 missing.add(new Missing(
                         account,
-                        need.orders + " orders have taken " + need.total + " " + need.currency
+                        need.orders + " orders have taken " + Amounts.format(need.total, need.currency)
                                 + " that its deposits do not cover",
                         "POST /v1/accounts/" + name
                                 + "/deposits {\"depositNo\": \"<as it was>\", \"amount\": <as it was; at least " + least
-                                + " in all>}"));
+                                + " minor units (" + Amounts.format(least, need.currency) + ") in all>}"));
             }
         });
         return missing;

@@ -46,6 +46,17 @@ class ComparisonTest {
                 .doesNotContain("not judged");
     }
 
+    @ParameterizedTest
+    @MethodSource("damages")
+    void no_difference_about_money_shows_minor_units(Consumer<World> damage) {
+        damage.accept(world);
+
+        assertThat(world.compare().differences())
+                .filteredOn(difference -> difference.currency() != null)
+                .extracting(Difference::detail)
+                .allSatisfy(detail -> assertThat(detail).doesNotContainPattern("(^|[ \\[])-?\\d+($|[ \\]]|, )"));
+    }
+
     @Test
     void sums_over_the_whole_ledger_are_compared_on_demand() {
         world.copy("account/accounts", "account/accountsFromLedger");

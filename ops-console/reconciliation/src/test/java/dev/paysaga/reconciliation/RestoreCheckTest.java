@@ -36,7 +36,7 @@ class RestoreCheckTest {
 
         assertThat(world.missing("account"))
                 .containsExactly("m/alice POST /v1/accounts/alice/deposits {\"depositNo\": \"<as it was>\","
-                        + " \"amount\": <as it was; at least 50 in all>}");
+                        + " \"amount\": <as it was; at least 50 minor units (0.50 EUR) in all>}");
     }
 
     @Test
