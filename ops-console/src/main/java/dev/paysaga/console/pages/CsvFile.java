@@ -29,6 +29,9 @@ final class CsvFile implements View {
     private static final Pattern FORMULA =
             Pattern.compile("(^|[;\\r\\n])(?=[^\\S\\r\\n]*[=+\\-@\\uFF1D\\uFF0B\\uFF0D\\uFF20])");
 
+    /** Spreadsheets drop leading zeros, show 12 digits or more with an exponent, and convert what looks like a decimal or a date. */
+    private static final Pattern CONVERTED = Pattern.compile("0\\d+|\\d{12,}|\\d+([-.,/:eE]\\d+){1,2}");
+
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\r\\n\\t]|^\\s|\\s$");
 
@@ -99,6 +102,9 @@ final class CsvFile implements View {
         String plain = value == null ? "" : value.toString();
         String safe =
                 NUMBER.matcher(plain).matches() ? plain : FORMULA.matcher(plain).replaceAll("$1'");
+        if (value instanceof String && CONVERTED.matcher(plain).matches()) {
+            safe = "'" + plain;
+        }
         return NEEDS_QUOTES.matcher(safe).find() ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
     }
 

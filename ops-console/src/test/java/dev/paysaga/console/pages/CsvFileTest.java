@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CsvFileTest {
 
@@ -24,6 +25,18 @@ class CsvFileTest {
             """)
     void a_cell_is_never_a_formula(String value, String cell) {
         assertThat(new CsvFile("list", "name").row(value)).hasToString("\uFEFFname\r\n" + cell + "\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"000000123", "2026122412345928259", "123456789012", "12E3", "1.10", "12-1", "2026/12/24"})
+    void text_that_a_spreadsheet_would_convert_stays_text(String name) {
+        assertThat(new CsvFile("list", "name").row(name).toString()).endsWith("\n'" + name + "\r\n");
+    }
+
+    @Test
+    void amounts_and_short_numbers_have_no_apostrophe() {
+        assertThat(new CsvFile("list", "a", "b").row(123456789012L, "1001").toString())
+                .endsWith("\n123456789012,1001\r\n");
     }
 
     @Test
