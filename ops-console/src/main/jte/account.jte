@@ -1,8 +1,8 @@
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.LedgerPages
 @import dev.paysaga.console.pages.LedgerPages.OneContent
 @import dev.paysaga.console.pages.Text
+@import dev.paysaga.events.Amounts
 @param Frame frame
 @param OneContent page
 !{var account = page.account();}
@@ -11,12 +11,12 @@
 @template.part.outcome(frame = frame, action = page.done())
 @template.part.missing(missing = page.missing())
 <dl class="facts">
-<div><dt>Balance</dt><dd>${Money.text(account.posted(), currency)}</dd></div>
-<div><dt>Held for orders</dt><dd>${Money.text(account.held(), currency)}</dd></div>
-<div><dt>Available</dt><dd>${Money.text(account.available(), currency)}</dd></div>
+<div><dt>Balance</dt><dd>${Amounts.format(account.posted(), currency)}</dd></div>
+<div><dt>Held for orders</dt><dd>${Amounts.format(account.held(), currency)}</dd></div>
+<div><dt>Available</dt><dd>${Amounts.format(account.available(), currency)}</dd></div>
 <div><dt>Status</dt><dd><span class="state ${account.isOpen() ? "good" : "warn"}">${Text.words(account.status())}</span>@if(!account.isOpen() && !page.changes().isEmpty()) by ${page.changes().get(0).actor()}, @template.part.time(at = page.changes().get(0).at())@endif</dd></div>
 <div><dt>Kind</dt><dd>${Text.words(account.kind())}</dd></div>
-@if(account.isOwnedByMerchant())<div><dt>Merchant</dt><dd><a href="/ledger?merchantId=${Text.encoded(account.merchantId())}">${account.merchantId()}</a></dd></div>@endif
+@if(account.isOwnedByMerchant())<div><dt>Merchant</dt><dd><a href="${frame.root()}/ledger?merchantId=${Text.encoded(account.merchantId())}">${account.merchantId()}</a></dd></div>@endif
 </dl>
 @if(page.suspense() != null)
 !{var suspense = page.suspense();}
@@ -24,22 +24,22 @@
 @if(!suspense.complete())
 <div class="note warn"><p>Not all open work orders could be read.</p></div>
 @elseif(suspense.unexplained().signum() != 0)
-<div class="note bad"><p><strong>${Money.text(suspense.unexplained(), currency)} is in no open work order.</strong> Reload this page: a decision may have been carried out just now. If it stays, see <a href="/differences">Differences</a>.</p></div>
+<div class="note bad"><p><strong>${Amounts.format(suspense.unexplained(), currency)} is in no open work order.</strong> Reload this page: a decision may have been carried out just now. If it stays, see <a href="${frame.root()}/differences">Differences</a>.</p></div>
 @endif
 @if(suspense.workOrders().isEmpty())
 <p class="empty">No open work orders about ${currency}.</p>
 @else
 <div class="scroll" tabindex="0" role="region" aria-label="Open work orders">
 <table class="rows">
-<caption>${Text.count(suspense.workOrders().size(), "open work order")} with ${Money.text(suspense.explained(), currency)}</caption>
+<caption>${Text.count(suspense.workOrders().size(), "open work order")} with ${Amounts.format(suspense.explained(), currency)}</caption>
 <thead><tr><th scope="col">Opened</th><th scope="col">What happened</th><th scope="col">Merchant</th><th scope="col" class="number">Money</th></tr></thead>
 <tbody>
 @for(var order : suspense.workOrders())
 <tr>
 <td>@template.part.time(at = order.openedAt())</td>
-<td><a class="open" href="/work-orders/account/${order.id().toString()}">${Text.words(order.kind())}</a><div class="more">${order.detail()}</div></td>
+<td><a class="open" href="${frame.root()}/work-orders/account/${order.id().toString()}">${Text.words(order.kind())}</a><div class="more">${order.detail()}</div></td>
 <td>${order.merchantId()}</td>
-<td class="number">@if(order.amount() != null)${Money.text(order.amount(), currency)}@endif</td>
+<td class="number">@if(order.amount() != null)${Amounts.format(order.amount(), currency)}@endif</td>
 </tr>
 @endfor
 </tbody>
@@ -59,11 +59,11 @@
 <tr>
 <td>@template.part.time(at = transfer.createdAt())</td>
 <td>${Text.words(transfer.kind())} ${transfer.refundNo()}</td>
-<td><a href="${LedgerPages.address(transfer.counterpartyMerchantId(), transfer.counterparty())}">${transfer.counterparty()}</a>@if(!transfer.counterpartyMerchantId().equals("~") && !transfer.counterpartyMerchantId().equals(account.merchantId())) <span class="more">${transfer.counterpartyMerchantId()}</span>@endif</td>
-<td class="number">${Money.text(transfer.amount(), transfer.currency())}</td>
-<td class="number">${Money.change(transfer.balanceChange(), transfer.currency())}</td>
-<td class="number">${Money.change(transfer.heldChange(), transfer.currency())}</td>
-<td>@if(transfer.orderId() != null)<a href="/orders/${transfer.orderId().toString()}">order</a>@elseif(transfer.workOrderId() != null)<a href="/work-orders/account/${transfer.workOrderId().toString()}">work order</a>@else the merchant's request@endif</td>
+<td><a href="${frame.root()}${LedgerPages.address(transfer.counterpartyMerchantId(), transfer.counterparty())}">${transfer.counterparty()}</a>@if(!transfer.counterpartyMerchantId().equals("~") && !transfer.counterpartyMerchantId().equals(account.merchantId())) <span class="more">${transfer.counterpartyMerchantId()}</span>@endif</td>
+<td class="number">${Amounts.format(transfer.amount(), transfer.currency())}</td>
+<td class="number">${Text.change(transfer.balanceChange(), transfer.currency())}</td>
+<td class="number">${Text.change(transfer.heldChange(), transfer.currency())}</td>
+<td>@if(transfer.orderId() != null)<a href="${frame.root()}/orders/${transfer.orderId().toString()}">order</a>@elseif(transfer.workOrderId() != null)<a href="${frame.root()}/work-orders/account/${transfer.workOrderId().toString()}">work order</a>@else the merchant's request@endif</td>
 <td>${transfer.actor()}</td>
 </tr>
 @endfor
@@ -71,15 +71,15 @@
 </table>
 </div>
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif
 @if(account.isOwnedByMerchant() && !account.status().equals("CLOSED") && frame.mayAct())
 <h2>${account.isOpen() ? "Block this account" : "Unblock this account"}</h2>
-<form class="card" method="post" action="/ledger/account">
+<form class="card" method="post" action="${frame.root()}/ledger/account">
 <p>${account.isOpen() ? "Stops new holds, deposits and refunds. Money that is held already is still captured." : "Allows holds, deposits and refunds again."}</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${page.key().toString()}">
 <input type="hidden" name="merchantId" value="${account.merchantId()}">
 <input type="hidden" name="accountId" value="${account.accountId()}">

@@ -4,7 +4,7 @@
 @param Content page
 @template.layout(frame = frame, title = "Actions", content = @`
 <p class="lead">What people did with this console. The latest is first.</p>
-<form class="filter" method="get" action="/actions">
+<form class="filter" method="get" action="${frame.root()}/actions">
 <label>Who <input name="actor" value="${page.actor()}"></label>
 <button>Show</button>
 </form>
@@ -15,6 +15,6 @@
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 `)

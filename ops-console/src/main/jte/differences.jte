@@ -1,4 +1,3 @@
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.pages.DifferencePages.Content
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.Text
@@ -8,8 +7,8 @@
 @template.part.outcome(frame = frame, action = page.done())
 <p class="lead">Reconciliation compares what the services have stored with each other and with all events.</p>
 @if(frame.mayAct())
-<form method="post" action="/differences/reconciliation">
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+<form method="post" action="${frame.root()}/differences/reconciliation">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${page.key().toString()}">
 <button>Reconcile everything now</button>
 </form>
@@ -26,9 +25,9 @@
 <tr>
 <td>@template.part.time(at = difference.firstSeenAt())</td>
 <td><strong>${difference.rule()}</strong> ${difference.subject()}<div class="more">${difference.detail()}</div></td>
-<td class="number">@if(difference.amount() != null && difference.currency() != null)${Money.text(difference.amount(), difference.currency())}@elseif(difference.amount() != null)${difference.amount()} units@endif</td>
+<td class="number">${difference.offBy()}</td>
 <td>${difference.merchantId()}</td>
-<td>@if(difference.reportedAt() != null)<a class="open" href="/work-orders/console/${difference.id().toString()}">Decide</a>@elseFound once; a work order opens if it is found again.@endif</td>
+<td>@if(difference.reportedAt() != null)<a class="open" href="${frame.root()}/work-orders/console/${difference.id().toString()}">Decide</a>@elseFound once; a work order opens if it is found again.@endif</td>
 </tr>
 @endfor
 </tbody>

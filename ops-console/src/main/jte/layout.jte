@@ -18,22 +18,22 @@
 <script src="${frame.resource("/webjars/uplot/dist/uPlot.iife.min.js")}" defer></script>
 <script src="${frame.resource("/assets/console.js")}" defer></script>
 </head>
-<body>
+<body data-root="${frame.root()}/">
 <a class="skip" href="#main">Skip to the content</a>
 <header class="top">
-<a class="brand" href="/">Paysaga</a>
+<a class="brand" href="${frame.root()}/">Paysaga</a>
 @if(frame.operator() != null)
 <nav aria-label="Pages">
 @for(var link : frame.menu())
-<a href="${link.address()}" aria-current="${frame.isCurrent(link) ? "page" : null}" data-key="${link.key()}">${link.label()}</a>
+<a href="${frame.root()}${link.address()}" aria-current="${frame.isCurrent(link) ? "page" : null}" data-key="${link.key()}">${link.label()}</a>
 @endfor
 </nav>
-<form class="find" method="get" action="/find" role="search">
+<form class="find" method="get" action="${frame.root()}/find" role="search">
 <input id="find" name="q" type="search" aria-label="Find an order, event or work order by any number" placeholder="Any number" autocomplete="off" spellcheck="false">
 <button class="quiet">Find</button>
 </form>
-<form class="person" method="post" action="/sign-out">
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+<form class="person" method="post" action="${frame.root()}/sign-out">
+@template.part.formFields(frame = frame)
 <span title="Signed in">${frame.operator().subject()}${frame.mayAct() ? "" : " (read only)"}</span>
 <button class="quiet">Sign out</button>
 </form>

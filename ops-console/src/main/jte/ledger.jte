@@ -1,8 +1,8 @@
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.LedgerPages
 @import dev.paysaga.console.pages.LedgerPages.ListContent
 @import dev.paysaga.console.pages.Text
+@import dev.paysaga.events.Amounts
 @param Frame frame
 @param ListContent page
 @template.layout(frame = frame, title = "Ledger", content = @`
@@ -16,17 +16,17 @@
 @for(var suspense : page.suspense())
 !{var account = suspense.account();}
 <tr>
-<td><a href="${LedgerPages.address(account.merchantId(), account.accountId())}">${account.accountId()}</a></td>
-<td class="number">${Money.text(account.posted(), account.currency())}</td>
-<td class="number">${Money.text(suspense.explained(), account.currency())}</td>
-<td class="number">@if(suspense.complete())<span class="state ${suspense.unexplained().signum() == 0 ? "good" : "bad"}">${Money.text(suspense.unexplained(), account.currency())}</span>@else unknown@endif</td>
+<td><a href="${frame.root()}${LedgerPages.address(account.merchantId(), account.accountId())}">${account.accountId()}</a></td>
+<td class="number">${Amounts.format(account.posted(), account.currency())}</td>
+<td class="number">${Amounts.format(suspense.explained(), account.currency())}</td>
+<td class="number">@if(suspense.complete())<span class="state ${suspense.unexplained().signum() == 0 ? "good" : "bad"}">${Amounts.format(suspense.unexplained(), account.currency())}</span>@else unknown@endif</td>
 </tr>
 @endfor
 </tbody>
 </table>
 </div>
 @endif
-<form class="filter" method="get" action="/ledger">
+<form class="filter" method="get" action="${frame.root()}/ledger">
 <label>Merchant <input name="merchantId" value="${page.filter().merchantId()}"></label>
 <label>Kind <select name="kind"><option value="">all</option>
 <option value="WALLET" selected="${page.filter().kind().equals("WALLET")}">wallets of payers</option>
@@ -46,12 +46,12 @@
 <tbody>
 @for(var account : page.accounts())
 <tr>
-<td><a class="open" href="${LedgerPages.address(account.merchantId(), account.accountId())}">${account.accountId()}</a></td>
+<td><a class="open" href="${frame.root()}${LedgerPages.address(account.merchantId(), account.accountId())}">${account.accountId()}</a></td>
 <td>${account.isOwnedByMerchant() ? account.merchantId() : ""}</td>
 <td>${Text.words(account.kind())}</td>
-<td class="number">${Money.text(account.posted(), account.currency())}</td>
-<td class="number">${Money.text(account.held(), account.currency())}</td>
-<td class="number">${Money.text(account.available(), account.currency())}</td>
+<td class="number">${Amounts.format(account.posted(), account.currency())}</td>
+<td class="number">${Amounts.format(account.held(), account.currency())}</td>
+<td class="number">${Amounts.format(account.available(), account.currency())}</td>
 <td><span class="state ${account.isOpen() ? "good" : "warn"}">${Text.words(account.status())}</span></td>
 </tr>
 @endfor
@@ -59,12 +59,12 @@
 </table>
 </div>
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif
 <h2>Trial balance</h2>
-<form method="get" action="/ledger/trial-balance">
+<form method="get" action="${frame.root()}/ledger/trial-balance">
 <p>Reads the whole ledger and compares it with every balance. With many transfers this takes up to a minute.</p>
 <button>Add up again</button>
 </form>

@@ -2,8 +2,11 @@
 @import dev.paysaga.console.pages.Frame
 @param Frame frame
 @param Content page
-@template.layout(frame = frame, title = "Nothing found", content = @`
+@template.layout(frame = frame, title = page.similar().isEmpty() ? "Nothing found" : "No exact match", content = @`
 <p class="lead">Nothing has the number <code class="key">${page.text()}</code>.</p>
-<p>These are found, in full length: the id of an order, event, work order or parked event; a merchant's order number; a payer's account.
+@if(!page.similar().isEmpty())
+@template.part.orders(frame = frame, orders = page.similar(), caption = "Orders whose number or id ends with it (up to 50)")
+@endif
+<p>Search for an order number or its end, a refund number, a payer's account, or the id of an order, event, work order or parked event.
 Orders are found for 30 days after they are settled, and within a second after they were placed.</p>
 `)

@@ -4,7 +4,7 @@
 @param Frame frame
 @param ListContent page
 @template.layout(frame = frame, title = "Orders", content = @`
-<form class="filter" method="get" action="/orders">
+<form class="filter" method="get" action="${frame.root()}/orders">
 <label>Number or payer <input name="q" value="${page.filter().text()}"></label>
 <label>Merchant <input name="merchantId" value="${page.filter().merchantId()}"></label>
 <label>No event for <span><input name="quiet" value="${page.quiet()}" inputmode="numeric" size="4"> minutes</span></label>
@@ -14,9 +14,9 @@
 @if(page.orders().isEmpty())
 <p class="empty">No such orders.</p>
 @else
-@template.part.orders(orders = page.orders(), caption = Text.count(page.orders().size(), "order") + ", the latest first")
+@template.part.orders(frame = frame, orders = page.orders(), caption = Text.count(page.orders().size(), "order") + ", the latest first")
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif

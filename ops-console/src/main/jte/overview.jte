@@ -10,11 +10,11 @@
 @else
 <ul class="tiles">
 @for(var waiting : page.waiting())
-<li><a href="${waiting.address()}"><span class="count">${waiting.count()}</span> ${waiting.what()}@if(!waiting.money().isEmpty())<span class="more">${waiting.money()}</span>@endif</a></li>
+<li><a href="${frame.root()}${waiting.address()}"><span class="count">${waiting.count()}</span> ${waiting.what()}@if(!waiting.money().isEmpty())<span class="more">${waiting.money()}</span>@endif</a></li>
 @endfor
 </ul>
 @endif
-<div hx-get="/orders/latest" hx-trigger="every 2s" hx-swap="innerHTML">
+<div hx-get="${frame.root()}/orders/latest" hx-trigger="every 2s" hx-swap="innerHTML">
 @template.part.latestOrders(frame = frame, page = page.latest())
 </div>
 <h2>Last hour</h2>

@@ -15,7 +15,7 @@
 <div><dt>Waiting behind it</dt><dd>${Text.count(event.behind(), "event")}</dd></div>
 <div><dt>Place</dt><dd>${event.topic()}, partition ${event.partition()}, offset ${event.offset()}</dd></div>
 <div><dt>Key</dt><dd><code class="key">${event.key()}</code></dd></div>
-<div><dt>Event</dt><dd>@template.part.id(id = event.eventId())</dd></div>
+<div><dt>Event</dt><dd>@template.part.id(frame = frame, id = event.eventId())</dd></div>
 <div><dt>Parked</dt><dd>@template.part.time(at = event.parkedAt())</dd></div>
 @if(event.closedAt() != null)<div><dt>Closed</dt><dd>@template.part.time(at = event.closedAt())</dd></div>@endif
 </dl>
@@ -25,18 +25,18 @@
 <p>Your token is good for reading only. A decision needs the scope <code>ops</code>.</p>
 @else
 <div class="choices">
-<form class="card" method="post" action="/parked-events/${page.service()}/${event.id().toString()}">
+<form class="card" method="post" action="${frame.root()}/parked-events/${page.service()}/${event.id().toString()}">
 <h3>Handle it again</h3>
 <p>Once the cause is repaired: handles this event, then the ${event.behind()} behind it, in order.</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${page.redriveKey().toString()}">
 <input type="hidden" name="action" value="REDRIVE">
 <p><button>Handle again</button></p>
 </form>
-<form class="card" method="post" action="/parked-events/${page.service()}/${event.id().toString()}">
+<form class="card" method="post" action="${frame.root()}/parked-events/${page.service()}/${event.id().toString()}">
 <h3>Skip it</h3>
 <p>${page.service()} never handles this event. What it would have done is missing for good; its work order stays open for that.</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${page.skipKey().toString()}">
 <input type="hidden" name="action" value="SKIP">
 <p><label>Type <strong>${event.shortType()}</strong> to confirm <input name="type" required autocomplete="off" spellcheck="false"></label></p>

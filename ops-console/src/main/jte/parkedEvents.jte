@@ -5,7 +5,7 @@
 @param ListContent page
 @template.layout(frame = frame, title = "Parked events", content = @`
 <p class="lead">A service could not handle these events. Later events of the same key wait behind each of them.</p>
-<form class="filter" method="get" action="/parked-events">
+<form class="filter" method="get" action="${frame.root()}/parked-events">
 <label>Service <select name="service"><option value="">all</option>
 @for(var service : page.services())
 <option selected="${service.equals(page.filter().service())}">${service}</option>
@@ -35,7 +35,7 @@
 <tr>
 <td>@if(row.item().isWaiting())<input type="checkbox" name="row" value="${row.service()}:${row.item().id().toString()}" form="several" aria-label="Tick ${row.item().shortType()}">@endif</td>
 <td>@template.part.time(at = row.item().parkedAt())</td>
-<td><a class="open" href="/parked-events/${row.service()}/${row.item().id().toString()}">${row.item().shortType()}</a><div class="more">${row.item().reason()}</div></td>
+<td><a class="open" href="${frame.root()}/parked-events/${row.service()}/${row.item().id().toString()}">${row.item().shortType()}</a><div class="more">${row.item().reason()}</div></td>
 <td>${row.item().topic()}</td>
 <td><code class="key">${row.item().key()}</code></td>
 <td>${row.service()}</td>
@@ -45,11 +45,11 @@
 </tbody>
 </table>
 </div>
-<form id="several" method="get" action="/parked-events/several">
+<form id="several" method="get" action="${frame.root()}/parked-events/several">
 <button>Decide about the ticked ones</button>
 </form>
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif

@@ -31,10 +31,10 @@
 @else
 <div class="choices">
 @for(var choice : page.choices())
-<form class="card" method="post" action="${page.address()}">
+<form class="card" method="post" action="${frame.root()}${page.address()}">
 <h2>${choice.label()}</h2>
 <p>${choice.effect()} This is done for each row.</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="batch" value="${page.batch().toString()}">
 <input type="hidden" name="action" value="${choice.action()}">
 @for(var item : page.items())

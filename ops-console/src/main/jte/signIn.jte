@@ -14,9 +14,9 @@
 <div class="note warn" role="status"><p>Open the console with https: the browser does not keep a session over plain HTTP, except on this machine.</p></div>
 @endif
 @for(var issuer : page.issuers())
-<p><a class="button" href="${issuer.address()}?to=${Text.encoded(page.to())}">Sign in with ${issuer.name()}</a></p>
+<p><a class="button" href="${frame.root()}${issuer.address()}?to=${Text.encoded(page.to())}">Sign in with ${issuer.name()}</a></p>
 @endfor
-<form class="card" method="post" action="/sign-in" id="sign-in">
+<form class="card" method="post" action="${frame.root()}/sign-in" id="sign-in">
 <input type="hidden" name="_csrf" value="${frame.csrf()}">
 <input type="hidden" name="to" value="${page.to()}">
 <p><label for="token">Access token with the scope <code>ops</code>, or <code>ops:read</code> to look only</label>

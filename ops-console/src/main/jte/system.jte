@@ -7,7 +7,7 @@
 <p class="lead">This is the stack of this machine: kill a process while orders are on their way, and start it again. No order is lost,
 and none is paid twice.</p>
 @endif
-<div hx-get="/system/state" hx-trigger="every 2s" hx-swap="innerHTML">
+<div hx-get="${frame.root()}/system/state" hx-trigger="every 2s" hx-swap="innerHTML">
 @template.part.system(frame = frame, page = page)
 </div>
 `)

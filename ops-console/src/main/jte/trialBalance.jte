@@ -1,28 +1,28 @@
 @import dev.paysaga.console.client.TrialBalanceItem
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.Text
+@import dev.paysaga.events.Amounts
 @param Frame frame
 @param TrialBalanceItem page
 @template.layout(frame = frame, title = "Trial balance", content = @`
 @if(page.balanced())
 <div class="note good" role="status"><p><strong>The ledger balances.</strong> Every currency adds up to zero, and every balance is the sum of its transfers.</p></div>
 @else
-<div class="note bad" role="alert"><p><strong>The ledger does not balance.</strong> Reconcile everything under <a href="/differences">Differences</a>: it names the accounts.</p></div>
+<div class="note bad" role="alert"><p><strong>The ledger does not balance.</strong> Reconcile everything under <a href="${frame.root()}/differences">Differences</a>: it names the accounts.</p></div>
 @endif
 @for(var books : page.currencies())
 <div class="scroll" tabindex="0" role="region" aria-label="${books.currency()}">
 <table>
-<caption>${books.currency()}: adds up to ${Money.text(books.posted(), books.currency())}@if(books.differences() > 0), <span class="state bad">${Text.count(books.differences(), "wrong balance")}</span>@endif</caption>
+<caption>${books.currency()}: adds up to ${Amounts.format(books.posted(), books.currency())}@if(books.differences() > 0), <span class="state bad">${Text.count(books.differences(), "wrong balance")}</span>@endif</caption>
 <thead><tr><th scope="col">Accounts</th><th scope="col" class="number">Out</th><th scope="col" class="number">In</th><th scope="col" class="number">Balance</th><th scope="col" class="number">Held</th><th scope="col" class="number">Wrong balances</th></tr></thead>
 <tbody>
 @for(var kind : books.accounts().entrySet())
 <tr>
 <th scope="row">${Text.words(kind.getKey())}</th>
-<td class="number">${Money.text(kind.getValue().debits(), books.currency())}</td>
-<td class="number">${Money.text(kind.getValue().credits(), books.currency())}</td>
-<td class="number">${Money.text(kind.getValue().posted(), books.currency())}</td>
-<td class="number">${Money.text(kind.getValue().held(), books.currency())}</td>
+<td class="number">${Amounts.format(kind.getValue().debits(), books.currency())}</td>
+<td class="number">${Amounts.format(kind.getValue().credits(), books.currency())}</td>
+<td class="number">${Amounts.format(kind.getValue().posted(), books.currency())}</td>
+<td class="number">${Amounts.format(kind.getValue().held(), books.currency())}</td>
 <td class="number">${kind.getValue().differences()}</td>
 </tr>
 @endfor
@@ -30,5 +30,5 @@
 </table>
 </div>
 @endfor
-<p><a href="/ledger">Back to the ledger</a></p>
+<p><a href="${frame.root()}/ledger">Back to the ledger</a></p>
 `)

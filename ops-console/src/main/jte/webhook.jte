@@ -10,15 +10,15 @@
 <div><dt>Status</dt><dd><span class="state ${delivery.isGivenUp() ? "bad" : delivery.status().equals("DELIVERED") ? "good" : "warn"}">${Text.deliveryStatus(delivery.status())}</span></dd></div>
 <div><dt>Merchant</dt><dd>${delivery.merchantId()}</dd></div>
 <div><dt>Endpoint</dt><dd>${delivery.endpoint()}</dd></div>
-<div><dt>About</dt><dd>@template.part.id(id = delivery.orderId(), address = "/find?q=" + delivery.orderId())</dd></div>
+<div><dt>About</dt><dd>@template.part.id(frame = frame, id = delivery.orderId(), address = "/find?q=" + delivery.orderId())</dd></div>
 <div><dt>Created</dt><dd>@template.part.time(at = delivery.createdAt())</dd></div>
 @if(delivery.nextAttemptAt() != null)<div><dt>Next attempt</dt><dd>@template.part.time(at = delivery.nextAttemptAt())</dd></div>@endif
 </dl>
 @if(frame.mayAct())
 <h2>Send it again</h2>
-<form class="card" method="post" action="/webhooks/${delivery.deliveryId().toString()}">
+<form class="card" method="post" action="${frame.root()}/webhooks/${delivery.deliveryId().toString()}">
 <p>Sends the webhook now, under the same id, and tries as often as at first. The receiver recognises one that it has handled.</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${page.key().toString()}">
 <p><label>Note <input name="note" maxlength="1000"></label></p>
 <p><button>Send again</button></p>

@@ -16,7 +16,7 @@
 <tbody>
 @for(var item : page.endpoints())
 <tr>
-<td><a href="/webhooks?merchantId=${Text.encoded(item.merchantId())}">${item.owner()}</a></td>
+<td><a href="${frame.root()}/webhooks?merchantId=${Text.encoded(item.merchantId())}">${item.owner()}</a></td>
 <td>${item.endpoint().name()}<div class="more">${item.address()}</div></td>
 <td><span class="state ${item.endpoint().disabledBecause() != null ? "bad" : "warn"}">${item.trouble()}</span></td>
 <td>@template.part.time(at = item.endpoint().failingSince())</td>
@@ -29,7 +29,7 @@
 </div>
 @endif
 <h2>Deliveries</h2>
-<form class="filter" method="get" action="/webhooks">
+<form class="filter" method="get" action="${frame.root()}/webhooks">
 <label>Merchant <input name="merchantId" value="${page.filter().merchantId()}"></label>
 <label>Status <select name="status">
 <option value="EXHAUSTED" selected="${page.filter().status().equals("EXHAUSTED")}">given up</option>
@@ -52,7 +52,7 @@
 <tr>
 <td><input type="checkbox" name="row" value="notification:${delivery.deliveryId().toString()}" form="several" aria-label="Tick ${delivery.type()}"></td>
 <td>@template.part.time(at = delivery.createdAt())</td>
-<td><a class="open" href="/webhooks/${delivery.deliveryId().toString()}">${delivery.type()}</a><div class="more">${delivery.lastProblem()}</div></td>
+<td><a class="open" href="${frame.root()}/webhooks/${delivery.deliveryId().toString()}">${delivery.type()}</a><div class="more">${delivery.lastProblem()}</div></td>
 <td>${delivery.merchantId()}</td>
 <td>${delivery.endpoint()}</td>
 <td class="number">${delivery.attempts()}</td>
@@ -62,11 +62,11 @@
 </tbody>
 </table>
 </div>
-<form id="several" method="get" action="/webhooks/several">
+<form id="several" method="get" action="${frame.root()}/webhooks/several">
 <button>Send the ticked ones again</button>
 </form>
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif

@@ -1,12 +1,12 @@
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.domain.WorkOrderActions.Input
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.Text
 @import dev.paysaga.console.pages.WorkOrderPages.OneContent
+@import dev.paysaga.events.Amounts
 @param Frame frame
 @param OneContent page
 !{var order = page.order();}
-!{String money = order.amount() == null || order.currency() == null ? null : Money.text(order.amount(), order.currency());}
+!{String money = order.amount() == null || order.currency() == null ? null : Amounts.format(order.amount(), order.currency());}
 @template.layout(frame = frame, title = Text.words(order.kind()), content = @`
 @template.part.outcome(frame = frame, action = page.done())
 @if(page.problem() != null)
@@ -18,7 +18,7 @@
 @if(money != null)<div><dt>Money in suspense</dt><dd>${money}</dd></div>@endif
 @if(order.merchantId() != null)<div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>@endif
 @if(order.refundNo() != null)<div><dt>Refund</dt><dd>${order.refundNo()}</dd></div>@endif
-<div><dt>About</dt><dd>@template.part.id(id = order.aggregateId(), address = "/find?q=" + order.aggregateId())</dd></div>
+<div><dt>About</dt><dd>@template.part.id(frame = frame, id = order.aggregateId(), address = "/find?q=" + order.aggregateId())</dd></div>
 <div><dt>Service</dt><dd>${page.service()}</dd></div>
 <div><dt>Opened</dt><dd>@template.part.time(at = order.openedAt())</dd></div>
 @if(!order.isOpen())
@@ -33,25 +33,26 @@
 @else
 <div class="choices">
 @for(var option : page.options())
-<form class="card" method="post" action="/work-orders/${page.service()}/${order.id().toString()}">
+!{var form = page.form(option);}
+<form class="card" method="post" action="${frame.root()}/work-orders/${page.service()}/${order.id().toString()}${option.movesMoney() ? "/review" : ""}">
 <h3>${option.label()}</h3>
 <p>${option.effect()}</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${page.keys().get(option.action()).toString()}">
 <input type="hidden" name="action" value="${option.action()}">
 @if(option.input() == Input.POSTING)
-<p><label>Account <input name="account" required placeholder="merchant/account" value="${page.difference() == null || !page.difference().subject().contains("/") ? "" : page.difference().subject()}"></label></p>
-<p><label>Currency <input name="currency" required pattern="[A-Z]{3}" maxlength="3" size="4" value="${page.difference() == null ? "" : page.difference().currency()}"></label></p>
-<p><label>What it has too much <input name="amount" required inputmode="decimal" placeholder="6.00"></label> <span class="more">With a minus for what it lacks.</span></p>
+<p><label>Account <input name="account" required placeholder="merchant/account" value="${form.account()}"></label></p>
+<p><label>Currency <input name="currency" required pattern="[A-Z]{3}" maxlength="3" size="4" value="${form.currency()}"></label></p>
+<p><label>Excess amount <input name="amount" required autocomplete="off" value="${form.amount()}"></label> <span class="more">Negative for a shortfall.</span></p>
 @endif
 @if(option.input() == Input.ACCOUNT)
-<p><label>Account <input name="account" placeholder="merchant/account"></label> <span class="more">Empty: out of the ledger.</span></p>
+<p><label>Account <input name="account" placeholder="merchant/account" value="${form.account()}"></label> <span class="more">Empty: out of the ledger.</span></p>
 @endif
-<p><label>Note <input name="note" maxlength="1000"></label></p>
+<p><label>Note <input name="note" maxlength="1000" value="${form.note()}"></label></p>
 @if(option.input().confirmsAmount() && money != null)
-<p><label>Type <strong>${money}</strong> to confirm <input name="amount" required inputmode="decimal" autocomplete="off"></label></p>
+<p><label>Type <strong>${money}</strong> to confirm <input name="amount" required autocomplete="off" value="${form.amount()}"></label></p>
 @endif
-<p><button>${option.label()}</button></p>
+<p><button>${option.movesMoney() ? "Review transfer" : option.label()}</button></p>
 </form>
 @endfor
 </div>

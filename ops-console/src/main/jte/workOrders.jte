@@ -1,12 +1,12 @@
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.Text
 @import dev.paysaga.console.pages.WorkOrderPages.ListContent
+@import dev.paysaga.events.Amounts
 @param Frame frame
 @param ListContent page
 @template.layout(frame = frame, title = "Work orders", content = @`
 <p class="lead">Each one waits for a decision of a person. The oldest is first.</p>
-<form class="filter" method="get" action="/work-orders">
+<form class="filter" method="get" action="${frame.root()}/work-orders">
 <label>Service <select name="service"><option value="">all</option>
 @for(var service : page.services())
 <option selected="${service.equals(page.filter().service())}">${service}</option>
@@ -34,8 +34,8 @@
 <tr>
 <td>@if(row.item().isOpen())<input type="checkbox" name="row" value="${row.service()}:${row.item().id().toString()}" form="several" aria-label="Tick ${Text.words(row.item().kind())}">@endif</td>
 <td>@template.part.time(at = row.item().openedAt())</td>
-<td><a class="open" href="/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a><div class="more">${row.item().detail()}</div></td>
-<td class="number">@if(row.item().amount() != null && row.item().currency() != null)${Money.text(row.item().amount(), row.item().currency())}@endif</td>
+<td><a class="open" href="${frame.root()}/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a><div class="more">${row.item().detail()}</div></td>
+<td class="number">@if(row.item().amount() != null && row.item().currency() != null)${Amounts.format(row.item().amount(), row.item().currency())}@endif</td>
 <td>${row.item().merchantId()}</td>
 <td>${row.service()}</td>
 <td><span class="state ${row.item().isOpen() ? "warn" : "good"}">${Text.words(row.item().status())}</span></td>
@@ -44,11 +44,11 @@
 </tbody>
 </table>
 </div>
-<form id="several" method="get" action="/work-orders/several">
+<form id="several" method="get" action="${frame.root()}/work-orders/several">
 <button>Decide about the ticked ones</button>
 </form>
 @if(page.next() != null)
-<p><a rel="next" href="${page.next()}">Next page</a></p>
+<p><a rel="next" href="${frame.root()}${page.next()}">Next page</a></p>
 @endif
 <p><a href="${frame.csv()}">Download as CSV</a></p>
 @endif

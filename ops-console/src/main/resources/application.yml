@@ -14,6 +14,8 @@ spring:
   session:
     timeout: 1h
     jdbc.initialize-schema: never
+    # session_tokens refers to the row of a new session.
+    jdbc.flush-mode: immediate
   web.resources:
     # Addresses hold a hash of the content, so browsers need not ask again.
     chain.strategy.content: { enabled: true, paths: /assets/** }

@@ -14,7 +14,7 @@
 @for(var action : actions)
 <tr>
 <td>@template.part.time(at = action.at())</td>
-<td><a href="/actions?actor=${Text.encoded(action.actor())}">${action.actor()}</a></td>
+<td><a href="${frame.root()}/actions?actor=${Text.encoded(action.actor())}">${action.actor()}</a></td>
 <td>${action.title()}</td>
 <td>${action.service()}</td>
 <td>${action.note()}</td>

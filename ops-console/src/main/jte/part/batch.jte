@@ -5,9 +5,9 @@
 @param Content page
 <p role="status"><span class="state good">${page.count(Outcome.DONE)} done</span> <span class="state ${page.count(Outcome.REFUSED) == 0 ? "" : "bad"}">${page.count(Outcome.REFUSED)} refused</span> <span class="state ${page.count(Outcome.UNKNOWN) == 0 ? "" : "warn"}">${page.count(Outcome.UNKNOWN)} open</span></p>
 @if(page.stalled() && frame.mayAct() && frame.operator().subject().equals(page.actions().get(0).actor()))
-<form method="post" action="/actions/several/${page.batch().toString()}">
+<form method="post" action="${frame.root()}/actions/several/${page.batch().toString()}">
 <p>It is not known whether the open ones were done. Sent again, each takes effect once.</p>
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+@template.part.formFields(frame = frame)
 <button>Send the open ones again</button>
 </form>
 @endif
@@ -20,7 +20,7 @@
 <tr>
 <td>${action.title()}</td>
 <td>${action.service()}</td>
-<td>@if(action.target() != null)@template.part.id(id = action.target(), address = "/find?q=" + action.target())@endif</td>
+<td>@if(action.target() != null)@template.part.id(frame = frame, id = action.target(), address = "/find?q=" + action.target())@endif</td>
 <td><span class="state ${action.outcome() == Outcome.DONE ? "good" : action.outcome() == Outcome.REFUSED ? "bad" : "warn"}">${action.outcome() == Outcome.DONE ? "Done" : action.outcome() == Outcome.REFUSED ? "Refused" : "Open"}</span>@if(action.problem() != null)<div class="more">${action.problem()}</div>@endif</td>
 </tr>
 @endfor

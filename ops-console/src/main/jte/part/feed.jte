@@ -13,7 +13,7 @@
 @for(var event : page.events())
 <tr>
 <td>@template.part.time(at = event.time())</td>
-<td><a class="open" href="/find?q=${event.id().toString()}">${event.type()}</a></td>
+<td><a class="open" href="${frame.root()}/find?q=${event.id().toString()}">${event.type()}</a></td>
 <td>${event.service()}</td>
 <td>${event.topic()}</td>
 <td><code class="key">${event.key()}</code></td>

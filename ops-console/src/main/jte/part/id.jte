@@ -1,5 +1,7 @@
+@import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.Text
 @import java.util.UUID
+@param Frame frame
 @param UUID id
 @param String address = null
-<span class="id">@if(address != null)<a href="${address}" title="${id.toString()}">${Text.shortId(id)}</a>@else<code title="${id.toString()}">${Text.shortId(id)}</code>@endif<button type="button" class="copy" data-copy="${id.toString()}" hidden>Copy<span class="hidden"> ${id.toString()}</span></button></span>
+<span class="id">@if(address != null)<a href="${frame.root()}${address}" title="${id.toString()}">${Text.shortId(id)}</a>@else<code title="${id.toString()}">${Text.shortId(id)}</code>@endif<button type="button" class="copy" data-copy="${id.toString()}" hidden>Copy<span class="hidden"> ${id.toString()}</span></button></span>

@@ -4,5 +4,5 @@
 @param Frame frame
 @param List<SeenOrder> page
 @if(!page.isEmpty())
-@template.part.orders(orders = page, caption = "Latest orders")
+@template.part.orders(frame = frame, orders = page, caption = "Latest orders")
 @endif

@@ -1,6 +1,8 @@
-@import dev.paysaga.console.domain.Money
+@import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.store.SeenOrder
+@import dev.paysaga.events.Amounts
 @import java.util.List
+@param Frame frame
 @param List<SeenOrder> orders
 @param String caption
 <div class="scroll" tabindex="0" role="region" aria-label="Orders">
@@ -11,8 +13,8 @@
 @for(var order : orders)
 <tr>
 <td>@template.part.time(at = order.placedAt())</td>
-<td><a class="open" href="/orders/${order.orderId().toString()}">${order.outTradeNo() == null ? order.orderId().toString() : order.outTradeNo()}</a></td>
-<td class="number">@if(order.amount() != null && order.currency() != null)${Money.text(order.amount(), order.currency())}@endif</td>
+<td><a class="open" href="${frame.root()}/orders/${order.orderId().toString()}">${order.outTradeNo() == null ? order.orderId().toString() : order.outTradeNo()}</a></td>
+<td class="number">@if(order.amount() != null && order.currency() != null)${Amounts.format(order.amount(), order.currency())}@endif</td>
 <td>${order.merchantId()}</td>
 <td>${order.payerAccountId()}</td>
 <td><span class="state ${order.isSettled() ? "good" : "warn"}">${order.lastEvent()}</span> <span class="more">@template.part.time(at = order.lastAt())</span></td>

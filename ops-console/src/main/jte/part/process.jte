@@ -8,8 +8,8 @@
 @if(process.pending() != null)
 <span class="state warn">${process.pending() == Action.START ? "Starts …" : "Dies …"}</span>
 @elseif(frame.mayAct())
-<form method="post" action="/system/processes">
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+<form method="post" action="${frame.root()}/system/processes">
+@template.part.formFields(frame = frame)
 <input type="hidden" name="name" value="${process.name()}">
 <input type="hidden" name="action" value="${action.name()}">
 <button id="${process.name()}-button" class="${process.isRunning() ? "quiet" : ""}">${Text.words(action.name())}<span class="hidden"> ${process.name()}</span></button>

@@ -1,8 +1,8 @@
 @import dev.paysaga.console.client.OrderStatement
-@import dev.paysaga.console.domain.Money
 @import dev.paysaga.console.pages.Frame
 @import dev.paysaga.console.pages.OrderPages.OneContent
 @import dev.paysaga.console.pages.Text
+@import dev.paysaga.events.Amounts
 @import dev.paysaga.reconciliation.OrderState
 @import dev.paysaga.reconciliation.Standing.Reason
 @param Frame frame
@@ -16,11 +16,11 @@
 <div class="note ${standing.reason() == Reason.SETTLED ? "good" : standing.reason() == Reason.PARKED || standing.reason() == Reason.DECISION ? "bad" : "warn"}" id="standing">
 <p><strong>${standing.sentence()}</strong></p>
 @if(standing.reason() == Reason.PARKED)
-<p><a href="/parked-events/${standing.service()}/${standing.subject().toString()}">Decide about the event</a></p>
+<p><a href="${frame.root()}/parked-events/${standing.service()}/${standing.subject().toString()}">Decide about the event</a></p>
 @elseif(standing.reason() == Reason.DECISION)
-<p><a href="/work-orders/${standing.service()}/${standing.subject().toString()}">Decide about the work order</a></p>
+<p><a href="${frame.root()}/work-orders/${standing.service()}/${standing.subject().toString()}">Decide about the work order</a></p>
 @elseif(standing.service() != null)
-<p><a href="/system#${standing.service()}">See whether ${standing.service()} works</a></p>
+<p><a href="${frame.root()}/system#${standing.service()}">See whether ${standing.service()} works</a></p>
 @endif
 </div>
 @endif
@@ -28,8 +28,8 @@
 <dl class="facts">
 @if(order != null)
 <div><dt>State</dt><dd>${Text.words(OrderState.name(order.path("state").asInt(0)))}</dd></div>
-<div><dt>Amount</dt><dd>${Money.text(order.path("amount").asLong(0), currency)}</dd></div>
-@if(order.path("refundedAmount").asLong(0) > 0)<div><dt>Refunded</dt><dd>${Money.text(order.path("refundedAmount").asLong(0), currency)}</dd></div>@endif
+<div><dt>Amount</dt><dd>${Amounts.format(order.path("amount").asLong(0), currency)}</dd></div>
+@if(order.path("refundedAmount").asLong(0) > 0)<div><dt>Refunded</dt><dd>${Amounts.format(order.path("refundedAmount").asLong(0), currency)}</dd></div>@endif
 <div><dt>Merchant</dt><dd>${OrderStatement.text(order, "merchantId")}</dd></div>
 <div><dt>Payer</dt><dd>${OrderStatement.text(order, "payerAccountId")}</dd></div>
 @if(OrderStatement.time(order, "deadlineAt") != null)<div><dt>Deadline</dt><dd>@template.part.time(at = OrderStatement.time(order, "deadlineAt"))</dd></div>@endif
@@ -37,7 +37,7 @@
 <div><dt>Latest event</dt><dd>${page.seen().lastEvent()}</dd></div>
 <div><dt>Merchant</dt><dd>${page.seen().merchantId()}</dd></div>
 @endif
-<div><dt>Order id</dt><dd>@template.part.id(id = page.id())</dd></div>
+<div><dt>Order id</dt><dd>@template.part.id(frame = frame, id = page.id())</dd></div>
 </dl>
 <div class="scroll" tabindex="0" role="region" aria-label="Events">
 <table>
@@ -71,7 +71,7 @@
 <h2>Work orders</h2>
 <ul>
 @for(var row : page.workOrders())
-<li><a href="/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a> <span class="state ${row.item().isOpen() ? "warn" : "good"}">${Text.words(row.item().status())}</span> <span class="more">${row.item().detail()}</span></li>
+<li><a href="${frame.root()}/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a> <span class="state ${row.item().isOpen() ? "warn" : "good"}">${Text.words(row.item().status())}</span> <span class="more">${row.item().detail()}</span></li>
 @endfor
 </ul>
 @endif
@@ -79,23 +79,23 @@
 <h2>Parked events</h2>
 <ul>
 @for(var row : page.parkedEvents())
-<li><a href="/parked-events/${row.service()}/${row.item().id().toString()}">${row.item().shortType()} in ${row.service()}</a> <span class="state ${row.item().isWaiting() ? "warn" : "good"}">${Text.words(row.item().status())}</span> <span class="more">${row.item().reason()}</span></li>
+<li><a href="${frame.root()}/parked-events/${row.service()}/${row.item().id().toString()}">${row.item().shortType()} in ${row.service()}</a> <span class="state ${row.item().isWaiting() ? "warn" : "good"}">${Text.words(row.item().status())}</span> <span class="more">${row.item().reason()}</span></li>
 @endfor
 </ul>
 @endif
-@if(!page.statement().rows("account", "transfers").isEmpty())
+@if(!page.statement().transfers().isEmpty())
 <div class="scroll" tabindex="0" role="region" aria-label="Money">
 <table>
 <caption>Money</caption>
 <thead><tr><th scope="col">Time</th><th scope="col">Transfer</th><th scope="col">From</th><th scope="col">To</th><th scope="col" class="number">Amount</th><th scope="col">Decided by</th></tr></thead>
 <tbody>
-@for(var transfer : page.statement().rows("account", "transfers"))
+@for(var transfer : page.statement().transfers())
 <tr>
 <td>@template.part.time(at = OrderStatement.time(transfer, "createdAt"))</td>
 <td>${Text.words(OrderStatement.text(transfer, "kind"))} ${OrderStatement.text(transfer, "refundNo")}</td>
 <td>${OrderStatement.text(transfer, "debitAccount")}</td>
 <td>${OrderStatement.text(transfer, "creditAccount")}</td>
-<td class="number">${Money.text(transfer.path("amount").asLong(0), OrderStatement.text(transfer, "currency"))}</td>
+<td class="number">${Amounts.format(transfer.path("amount").asLong(0), OrderStatement.text(transfer, "currency"))}</td>
 <td>${OrderStatement.text(transfer, "actor")}</td>
 </tr>
 @endfor
@@ -113,7 +113,7 @@
 <tr>
 <td>@template.part.time(at = OrderStatement.time(refund, "createdAt"))</td>
 <td>${OrderStatement.text(refund, "refundNo")}</td>
-<td class="number">${Money.text(refund.path("amount").asLong(0), currency)}</td>
+<td class="number">${Amounts.format(refund.path("amount").asLong(0), currency)}</td>
 <td>${Text.refundState(refund.path("state").asInt(0))} <span class="more">${OrderStatement.text(refund, "failure")}</span></td>
 </tr>
 @endfor
@@ -131,10 +131,29 @@
 </ul>
 @endfor
 @if(!page.statement().rows("notification", "notifications").isEmpty())
-<h2>The merchant was told</h2>
-<ul>
+<div class="scroll" tabindex="0" role="region" aria-label="Notifications">
+<table>
+<caption>Notifications</caption>
+<thead><tr><th scope="col">Recorded</th><th scope="col">Notification</th><th scope="col">Webhook deliveries</th></tr></thead>
+<tbody>
 @for(var notification : page.statement().rows("notification", "notifications"))
-<li>${OrderStatement.text(notification, "kind")} ${OrderStatement.text(notification, "refundNo")} <span class="more">@template.part.time(at = OrderStatement.time(notification, "recordedAt"))</span></li>
+!{var deliveries = page.deliveries().of(OrderStatement.text(notification, "notificationId"));}
+<tr>
+<td>@template.part.time(at = OrderStatement.time(notification, "recordedAt"))</td>
+<td>${OrderStatement.text(notification, "kind")} ${OrderStatement.text(notification, "refundNo")}</td>
+<td>
+@for(var delivery : deliveries)
+<div><a href="${frame.root()}/webhooks/${delivery.deliveryId().toString()}">${delivery.endpoint()}</a> <span class="state ${delivery.status().equals("DELIVERED") ? "good" : delivery.isGivenUp() ? "bad" : "warn"}">${Text.deliveryStatus(delivery.status())}</span> <span class="more">${Text.count(delivery.attempts(), "attempt")}@if(delivery.lastProblem() != null), last problem: ${delivery.lastProblem()}@endif</span></div>
 @endfor
-</ul>
+@if(page.deliveries().hasMore())
+<span class="more">Could not read all deliveries.</span>
+@elseif(deliveries.isEmpty())
+<span class="more">No endpoint was subscribed, or the delivery has since been deleted.</span>
+@endif
+</td>
+</tr>
+@endfor
+</tbody>
+</table>
+</div>
 @endif

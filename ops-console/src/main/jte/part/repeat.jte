@@ -3,8 +3,8 @@
 @param Frame frame
 @param RecordedAction action
 @if(frame.mayAct() && frame.operator().subject().equals(action.actor()))
-<form method="post" action="/actions/${action.id().toString()}">
-<input type="hidden" name="_csrf" value="${frame.csrf()}">
+<form method="post" action="${frame.root()}/actions/${action.id().toString()}">
+@template.part.formFields(frame = frame)
 <button>Send again<span class="hidden">: ${action.title()}</span></button>
 </form>
 @endif

@@ -31,7 +31,7 @@
 <div>${Text.lane(lane.getKey(), lane.getValue())}</div>
 @endfor
 </td>
-<td class="number">@if(instance.parked() != null && instance.parked() > 0)<a href="/parked-events?service=${instance.service()}">${instance.parked()}</a>@elseif(instance.parked() != null)0@endif</td>
+<td class="number">@if(instance.parked() != null && instance.parked() > 0)<a href="${frame.root()}/parked-events?service=${instance.service()}">${instance.parked()}</a>@elseif(instance.parked() != null)0@endif</td>
 <td>${instance.version()}</td>
 @if(page.isLocal())
 <td>@if(row.process() != null)@template.part.process(frame = frame, process = row.process())@endif</td>

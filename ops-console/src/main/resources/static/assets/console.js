@@ -80,7 +80,7 @@ const COLORS = ['#1c8c9c', '#c2701c', '#7b61c4', '#4d8a2f'];
 const charts = [...document.querySelectorAll('.chart')];
 
 async function loadCharts() {
-    const response = await fetch('/samples?minutes=60');
+    const response = await fetch(`${document.body.dataset.root}samples?minutes=60`);
     if (response.ok) {
         const samples = await response.json();
         charts.forEach(chart => draw(chart, samples));

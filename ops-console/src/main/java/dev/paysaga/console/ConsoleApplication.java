@@ -4,6 +4,7 @@ import dev.paysaga.console.client.InstanceClient;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.EventCatalog;
+import jakarta.servlet.ServletContext;
 import java.net.URI;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -29,10 +30,11 @@ public class ConsoleApplication {
 
     /** The console calls itself over HTTP, too: its work orders are resolved as those of the other services. */
     @Bean
-    static ServiceClient serviceClient(ConsoleProperties properties, Environment environment) {
+    static ServiceClient serviceClient(ConsoleProperties properties, Environment environment, ServletContext server) {
         return new ServiceClient(
                 properties.services(),
-                () -> URI.create("http://127.0.0.1:" + environment.getRequiredProperty("local.server.port") + "/"));
+                () -> URI.create("http://127.0.0.1:" + environment.getRequiredProperty("local.server.port")
+                        + server.getContextPath() + "/"));
     }
 
     @Bean

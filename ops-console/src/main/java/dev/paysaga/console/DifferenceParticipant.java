@@ -134,8 +134,8 @@ final class DifferenceParticipant implements Participant<LockedWorkOrders> {
 
     private static String describe(RecordedDifference difference) {
         return "a difference of "
-                + (difference.amount() == null ? "no amount" : difference.amount())
-                + (difference.currency() == null ? ", which is no money" : " " + difference.currency())
+                + (difference.amount() == null ? "no amount" : difference.offBy())
+                + (difference.currency() == null ? ", which is no money" : "")
                 + " (it takes WRITE_OFF, and POST_TO_SUSPENSE in its own currency)";
     }
 

@@ -72,8 +72,12 @@ public final class DifferenceService {
         List<RecordedDifference> changed = differences.reportedWithOtherAmount(difference);
         changed.stream().map(RecordedDifference::id).filter(this::isDecided).forEach(differences::close);
         RecordedDifference saved = differences.upsert(difference);
-        if (!changed.isEmpty()) {
-            workOrders.amend(saved.id(), detail(saved));
+        if (saved.reportedAt() != null) {
+            String detail = detail(saved);
+            workOrders
+                    .find(saved.id())
+                    .filter(order -> order.isOpen() && !order.detail().equals(detail))
+                    .ifPresent(order -> workOrders.amend(order.id(), detail));
         }
         return saved.id();
     }
@@ -103,8 +107,7 @@ public final class DifferenceService {
 
     private static String detail(RecordedDifference difference) {
         return difference.rule() + " " + difference.subject() + ": " + difference.detail()
-                + (difference.amount() == null ? "" : ". Off by " + difference.amount())
-                + (difference.currency() == null ? "" : " " + difference.currency())
+                + (difference.amount() == null ? "" : ". Off by " + difference.offBy())
                 + ". It closes by itself when the difference is gone; WRITE_OFF accepts it as it is"
                 + (difference.currency() == null && difference.amount() != null
                         ? "."

@@ -4,6 +4,7 @@ import dev.paysaga.console.store.OrderIndex;
 import dev.paysaga.console.store.SeenOrder;
 import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.Topics;
 import dev.paysaga.reconciliation.PublishedEvent;
 import dev.paysaga.wire.ConfluentWire;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +33,21 @@ class OrderRecorder {
 
     private static final List<String> TOPICS = List.of(Topics.ORDER_EVENTS, Topics.ORDER_COMPENSATIONS);
     private static final String PLACED = "OrderPlaced";
+    private static final String REFUND_REQUESTED = "RefundRequested";
 
     @Bean
     static ConcurrentMessageListenerContainer<byte[], byte[]> orderRecorderContainer(
             Recorders recorders, ConsumerFactory<?, ?> consumers, OrderIndex orders, ConfluentWire wire) {
-        return recorders.container(
-                consumers,
-                GROUP,
-                TOPICS,
-                records -> orders.merge(records.stream()
-                        .map(record -> read(record, wire))
-                        .filter(Objects::nonNull)
-                        .toList()));
+        return recorders.container(consumers, GROUP, TOPICS, records -> {
+            orders.merge(records.stream()
+                    .map(record -> read(record, wire))
+                    .filter(Objects::nonNull)
+                    .toList());
+            orders.addRefunds(records.stream()
+                    .map(record -> refund(record, wire))
+                    .filter(Objects::nonNull)
+                    .toList());
+        });
     }
 
     /** What an event tells about its order; null if it is not about one. */
@@ -51,8 +56,7 @@ class OrderRecorder {
         if (event == null) {
             return null;
         }
-        OrderPlaced placed = event.type().equals(PLACED) ? placed(record, wire) : null;
-        if (placed != null) {
+        if (event.type().equals(PLACED) && decode(record, wire) instanceof OrderPlaced placed) {
             return new SeenOrder(
                     placed.getOrderId(),
                     placed.getMerchantId(),
@@ -69,9 +73,15 @@ class OrderRecorder {
                 : new SeenOrder(order, merchant(record), null, null, null, null, event.type(), event.time());
     }
 
-    private static @Nullable OrderPlaced placed(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {
+    private static @Nullable RefundRequested refund(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {
+        PublishedEvent event = PublishedEvent.of(record);
+        boolean isRefund = event != null && event.type().equals(REFUND_REQUESTED);
+        return isRefund && decode(record, wire) instanceof RefundRequested refund ? refund : null;
+    }
+
+    private static @Nullable SpecificRecord decode(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {
         try {
-            return wire.decode(record.value()) instanceof OrderPlaced placed ? placed : null;
+            return wire.decode(record.value());
         } catch (UndecodableEvent e) {
             return null; // the order is found by its id all the same
         }

@@ -3,8 +3,8 @@ package dev.paysaga.console;
 import dev.paysaga.console.client.OrderStatement;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
-import dev.paysaga.console.domain.Money;
 import dev.paysaga.console.store.SampleStore;
+import dev.paysaga.events.Amounts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +47,8 @@ public final class ServiceMeasurements {
                     if (!currency.isEmpty()) {
                         values.merge(
                                 SUSPENSE + currency,
-                                Money.majorUnits(order.path("amount").asLong(0), currency),
+                                Amounts.majorUnits(order.path("amount").asLong(0), currency)
+                                        .doubleValue(),
                                 Double::sum);
                     }
                 }

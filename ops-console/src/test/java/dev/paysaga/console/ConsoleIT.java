@@ -288,12 +288,23 @@ class ConsoleIT {
     }
 
     @Test
+    void the_next_reconciliation_rewrites_the_text_of_an_older_release() {
+        MONEY_SURPLUS.set(50);
+        await(() -> reported() == 1);
+        UUID id = differences.open().getFirst().id();
+
+        workOrders.amend(id, "Off by 50 EUR");
+
+        await(() -> workOrders.find(id).orElseThrow().detail().contains("Off by 0.50 EUR"));
+    }
+
+    @Test
     void a_posting_is_sent_once_to_the_owner_of_the_ledger_and_resolves_the_work_order() {
         MONEY_SURPLUS.set(50);
         await(() -> reported() == 1);
         RecordedDifference found = differences.open().getFirst();
         UUID asked = found.id();
-        assertThat(workOrders.find(asked).orElseThrow().detail()).contains("Off by 50 EUR", "POST_TO_SUSPENSE");
+        assertThat(workOrders.find(asked).orElseThrow().detail()).contains("Off by 0.50 EUR", "POST_TO_SUSPENSE");
 
         String posting =
                 "{'action':'POST_TO_SUSPENSE','account':'m/w','currency':'EUR','amount':50,'note':'whose is it?'}";

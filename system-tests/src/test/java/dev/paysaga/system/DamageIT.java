@@ -384,10 +384,10 @@ class DamageIT {
         awaitNoDifferences();
         run("account", List.of("update accounts set posted = posted + 60 where account_key = '" + wallet + "'"));
         try {
-            assertThat(Await.holds(SETTLING, () -> workOrders("OPEN").contains("Off by 60 EUR")))
+            assertThat(Await.holds(SETTLING, () -> workOrders("OPEN").contains("Off by 0.60 EUR")))
                     .as("a work order is open")
                     .isTrue();
-            String workOrder = openWorkOrder("console", "detail like '%" + wallet + "%Off by 60 EUR%'");
+            String workOrder = openWorkOrder("console", "detail like '%" + wallet + "%Off by 0.60 EUR%'");
             Map<String, Object> posting =
                     Map.of("action", "POST_TO_SUSPENSE", "account", unknownAccount, "currency", "EUR", "amount", 60L);
             assertThat(decide("console", workOrder, posting).ok()).isTrue();

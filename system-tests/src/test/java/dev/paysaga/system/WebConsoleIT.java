@@ -26,6 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** What a person on call does with the web console of a running system, in a real browser. */
@@ -41,6 +42,9 @@ class WebConsoleIT {
 
     private final CommandLine paysaga = new CommandLine("web-console")
             .with("ACCOUNT_REFUNDPAUSES", "100ms,100ms")
+            .with("PAYSAGA_RECONCILIATION_EVERY", "2s")
+            .with("PAYSAGA_RECONCILIATION_SETTLING", "1s")
+            .with("PAYSAGA_RECONCILIATION_SHARE", "0.5")
             // Orders must not time out while a killed process starts again.
             .with("ORDER_DEADLINES_UNCONFIRMED", "5m");
     private final Stack stack = paysaga.stack();
@@ -111,21 +115,24 @@ class WebConsoleIT {
     void a_suspended_refund_is_paid_out_and_the_ledger_names_who_decided() {
         String order = paid("R-1000");
         blockPayer();
-        shop.refund(order, "first", 60, Map.of());
+        shop.refund(order, "refund-60", 60, Map.of());
         awaitOrder(order, "REFUNDING");
 
         find("R-1000");
         see("#standing", "A person has to decide");
         click(By.linkText("Decide about the work order"));
-        browser.driver()
-                .findElement(By.cssSelector("form:has(input[value=PAY_OUT]) input[name=amount]"))
-                .sendKeys("0.60");
-        click(By.cssSelector("form:has(input[value=PAY_OUT]) button"));
+        review("RETRY", "0.60");
+        see("main", "0.60 EUR ~/SUSPENSE-EUR " + shop.id() + "/alice");
+        click(By.linkText("Cancel"));
+        review("PAY_OUT", "0,60");
+        see("main", "0.60 EUR ~/SUSPENSE-EUR ~/EXTERNAL-EUR");
+        click(By.cssSelector("#confirmation button"));
 
         see(".note.good", "Done");
         see("main", "Pay out by operator");
         awaitOrder(order, "PARTIALLY_REFUNDED");
-        find("R-1000");
+        browser.driver().findElement(By.id("find")).sendKeys("refund-60", Keys.ENTER);
+        see("h1", "R-1000");
         see("main", "Pay out");
         assertThat(browser.problems()).isEmpty();
     }
@@ -133,8 +140,10 @@ class WebConsoleIT {
     @Test
     void a_parked_event_is_handled_again_together_with_what_waits_behind_it() throws SQLException {
         // A fault that a person repairs: the database refuses this merchant's notifications.
-        notification("alter table notifications add constraint broken check (merchant_id <> '" + shop.id() + "')"
-                + " not valid");
+        execute(
+                "notification",
+                "alter table notifications add constraint broken check (merchant_id <> '" + shop.id() + "')"
+                        + " not valid");
         String order = paid("P-1000");
         shop.refund(order, "first", 50, Map.of());
         awaitOrder(order, "PARTIALLY_REFUNDED");
@@ -143,14 +152,50 @@ class WebConsoleIT {
         see("#standing", "notification could not handle an event of this order: OrderPaid");
         click(By.linkText("Decide about the event"));
         see(".facts", "1 event");
-        notification("alter table notifications drop constraint broken");
+        execute("notification", "alter table notifications drop constraint broken");
         click(By.cssSelector("form:has(input[value=REDRIVE]) button"));
 
         see(".note.good", "Done");
         find("P-1000");
         see("#standing", "Settled: the order is");
-        see("main", "The merchant was told");
+        see("main", "No endpoint");
         assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
+    void a_difference_is_posted_with_a_decimal_comma_and_returned() throws SQLException {
+        String wallet = shop.id() + "/alice";
+        execute("account", "update accounts set posted = posted + 650 where account_key = '" + wallet + "'");
+
+        openWorkOrder("Off by 6.50 EUR");
+        review("POST_TO_SUSPENSE", "6,50");
+        see("main", "6.50 EUR " + wallet + " ~/SUSPENSE-EUR");
+        click(By.cssSelector("#confirmation button"));
+        see(".note.good", "6.50 EUR from " + wallet);
+
+        openWorkOrder("has 6.50 EUR too much");
+        assertThat(shop.account("alice").number("posted")).isEqualTo(10_000);
+        review("RETURN", "6,50");
+        see("main", "6.50 EUR ~/SUSPENSE-EUR " + wallet);
+        click(By.cssSelector("#confirmation button"));
+        see(".note.good", "Done");
+        assertThat(shop.account("alice").number("posted")).isEqualTo(10_650);
+    }
+
+    private void openWorkOrder(String detail) {
+        wait("a work order with " + detail, () -> {
+            browser.driver().findElement(By.linkText("Work orders")).click();
+            browser.driver()
+                    .findElement(By.xpath("//td[contains(., '" + detail + "')]/a"))
+                    .click();
+            return true;
+        });
+    }
+
+    private void review(String action, String amount) {
+        WebElement field = browser.await("form:has(input[value=" + action + "]) input[name=amount]", PATIENCE);
+        field.clear();
+        field.sendKeys(amount, Keys.ENTER);
     }
 
     private String paid(String outTradeNo) {
@@ -175,8 +220,8 @@ class WebConsoleIT {
                 .isTrue();
     }
 
-    private void notification(String sql) throws SQLException {
-        try (Connection connection = stack.databases().administer("notification");
+    private void execute(String service, String sql) throws SQLException {
+        try (Connection connection = stack.databases().administer(service);
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }

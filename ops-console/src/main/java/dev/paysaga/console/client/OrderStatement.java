@@ -2,6 +2,7 @@ package dev.paysaga.console.client;
 
 import dev.paysaga.reconciliation.OrderEvent;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,6 +29,14 @@ public record OrderStatement(
 
     public List<JsonNode> rows(String service, String section) {
         return rows.getOrDefault(service + "/" + section, List.of());
+    }
+
+    /** The order's transfers, oldest first. Within one transaction a hold precedes its capture or void. */
+    public List<JsonNode> transfers() {
+        return rows("account", "transfers").stream()
+                .sorted(Comparator.comparing((JsonNode row) -> Instant.parse(text(row, "createdAt")))
+                        .thenComparing(row -> !text(row, "kind").equals("HOLD")))
+                .toList();
     }
 
     /**

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sending of one notification to one endpoint, as {@code GET /v1/webhook-deliveries} of notification-service answers it.
  *
+ * @param webhookId the id of the notification
  * @param orderId what it is about: an order, or a parked event
  * @param lastStatus HTTP status of the last answer; null if there was none
  */
@@ -15,6 +16,7 @@ public record WebhookDeliveryItem(
         UUID deliveryId,
         String merchantId,
         String endpoint,
+        UUID webhookId,
         String type,
         UUID orderId,
         String status,
@@ -31,7 +33,18 @@ public record WebhookDeliveryItem(
     }
 
     /** One answer. */
-    public record Page(List<WebhookDeliveryItem> deliveries, boolean hasMore) {}
+    public record Page(List<WebhookDeliveryItem> deliveries, boolean hasMore) {
+
+        public List<WebhookDeliveryItem> of(String notificationId) {
+            return deliveries.stream()
+                    .filter(delivery -> delivery.webhookId().toString().equals(notificationId))
+                    .toList();
+        }
+
+        public boolean hasPending() {
+            return deliveries.stream().anyMatch(delivery -> delivery.status().equals("PENDING"));
+        }
+    }
 
     /**
      * One delivery with all that is known.

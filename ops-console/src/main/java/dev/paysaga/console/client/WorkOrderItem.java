@@ -1,8 +1,11 @@
 package dev.paysaga.console.client;
 
+import dev.paysaga.events.Amounts;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A work order, as {@code GET /v1/work-orders} of a service answers it. */
@@ -21,6 +24,16 @@ public record WorkOrderItem(
         @Nullable String actor,
         @Nullable String note,
         @Nullable Instant resolvedAt) {
+
+    /** Releases up to 0.2.0 wrote minor units in these phrases. Later ones write decimals, if the currency has any. */
+    private static final Pattern MINOR_UNITS =
+            Pattern.compile("(?<=Off by | has | lacks )(-?\\d+) ([A-Z]{3})(?=\\. It | too much|, which is)");
+
+    public WorkOrderItem {
+        detail = MINOR_UNITS
+                .matcher(detail)
+                .replaceAll(old -> Amounts.format(new BigInteger(old.group(1)), old.group(2)));
+    }
 
     public boolean isOpen() {
         return status.equals("OPEN");

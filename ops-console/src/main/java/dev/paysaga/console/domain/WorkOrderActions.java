@@ -19,33 +19,55 @@ public final class WorkOrderActions {
     private static final Option POST_TO_SUSPENSE = new Option(
             "POST_TO_SUSPENSE",
             "Post to suspense",
-            "Moves what the account has too much to suspense, or fills up what it lacks from there. A new work order then"
-                    + " decides about that money.",
-            Input.POSTING);
+            "Moves an excess from the account to suspense, or covers a shortfall from suspense. A new work order tracks that money.",
+            Input.POSTING,
+            Counterparty.NAMED);
 
     private static final Map<String, List<Option>> BY_KIND = Map.of(
             "REFUND_SUSPENDED",
             List.of(
-                    money("RETRY", "Refund again", "Pays the refund from suspense to the payer's account."),
-                    money("PAY_OUT", "Paid outside", "Records that the payer was paid outside of Paysaga."),
                     money(
+                            Counterparty.PAYER,
+                            "RETRY",
+                            "Refund again",
+                            "Pays the refund from suspense to the payer's account."),
+                    money(
+                            Counterparty.EXTERNAL,
+                            "PAY_OUT",
+                            "Paid outside",
+                            "Records that the payer was paid outside of Paysaga."),
+                    money(
+                            Counterparty.MERCHANT,
                             "RETURN",
                             "Return to the merchant",
                             "Moves the money from suspense to the merchant's account.")),
             "CAPTURE_SUSPENDED",
             List.of(
-                    money("RETRY", "Pay the merchant", "Moves the money from suspense to the merchant's account."),
-                    money("PAY_OUT", "Paid outside", "Records that the merchant was paid outside of Paysaga.")),
+                    money(
+                            Counterparty.MERCHANT,
+                            "RETRY",
+                            "Pay the merchant",
+                            "Moves the money from suspense to the merchant's account."),
+                    money(
+                            Counterparty.EXTERNAL,
+                            "PAY_OUT",
+                            "Paid outside",
+                            "Records that the merchant was paid outside of Paysaga.")),
             "HOLD_UNDECIDED",
             List.of(RESEND),
             "DIFFERENCE_SUSPENDED",
             List.of(
-                    money("RETURN", "Return", "Moves the money back to, or from, the account it was posted about."),
+                    money(
+                            Counterparty.ORIGIN,
+                            "RETURN",
+                            "Return",
+                            "Moves the money back to, or from, the account it was posted about."),
                     new Option(
                             "PAY_OUT",
                             "Move elsewhere",
                             "Moves the money to, or from, the account that you name; without one, out of the ledger.",
-                            Input.ACCOUNT)),
+                            Input.ACCOUNT,
+                            Counterparty.NAMED)),
             "DIFFERENCE_NOT_POSTED",
             List.of(POST_TO_SUSPENSE, WRITE_OFF),
             "RECONCILIATION_DIFFERENCE",
@@ -78,6 +100,20 @@ public final class WorkOrderActions {
         }
     }
 
+    /** The other account of a transfer into or out of suspense. */
+    public enum Counterparty {
+        /** The action moves no money. */
+        NONE,
+        PAYER,
+        MERCHANT,
+        /** The account whose difference was posted. */
+        ORIGIN,
+        /** The account that the operator enters; without one, {@link #EXTERNAL}. */
+        NAMED,
+        /** Outside the ledger. */
+        EXTERNAL
+    }
+
     /**
      * An action that fits a work order.
      *
@@ -85,7 +121,16 @@ public final class WorkOrderActions {
      * @param label of the button
      * @param effect what happens, in one sentence or two
      */
-    public record Option(String action, String label, String effect, Input input) {}
+    public record Option(String action, String label, String effect, Input input, Counterparty counterparty) {
+
+        Option(String action, String label, String effect, Input input) {
+            this(action, label, effect, input, Counterparty.NONE);
+        }
+
+        public boolean movesMoney() {
+            return counterparty != Counterparty.NONE;
+        }
+    }
 
     /** The actions that fit a kind of work order. */
     public static List<Option> of(String kind) {
@@ -99,7 +144,7 @@ public final class WorkOrderActions {
                 .findFirst();
     }
 
-    private static Option money(String action, String label, String effect) {
-        return new Option(action, label, effect, Input.CONFIRMED_AMOUNT);
+    private static Option money(Counterparty counterparty, String action, String label, String effect) {
+        return new Option(action, label, effect, Input.CONFIRMED_AMOUNT, counterparty);
     }
 }

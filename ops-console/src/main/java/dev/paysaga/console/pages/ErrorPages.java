@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.AccessDeniedException;
-import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -18,7 +18,7 @@ import org.springframework.web.servlet.View;
 
 /** Answers what goes wrong on a page with a page: what happened, and what to do. */
 @ControllerAdvice(basePackageClasses = ErrorPages.class)
-public final class ErrorPages implements AccessDeniedHandler {
+public final class ErrorPages {
 
     private static final Logger log = LoggerFactory.getLogger(ErrorPages.class);
 
@@ -42,6 +42,9 @@ public final class ErrorPages implements AccessDeniedHandler {
                     : "The address is not understood: " + refusal.getBody().getDetail();
             return page(HttpStatus.valueOf(refusal.getStatusCode().value()), "This page cannot be shown", detail);
         }
+        if (e instanceof RequestRejectedException) {
+            return page(HttpStatus.BAD_REQUEST, "This page cannot be shown", "A field contains a control character.");
+        }
         if (e instanceof TypeMismatchException mismatch) {
             return page(
                     HttpStatus.BAD_REQUEST,
@@ -61,16 +64,11 @@ public final class ErrorPages implements AccessDeniedHandler {
                 "The log of the console says what. Other pages may still work; reload this one in a moment.");
     }
 
-    /** A form whose CSRF token does not match, mostly as it was open since before the last sign-in. */
-    @Override
-    public void handle(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
+    /** For a request that a filter refuses. */
+    void send(HttpStatus status, String why, HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         try {
-            page(
-                            HttpStatus.FORBIDDEN,
-                            "Nothing was done",
-                            "The form was too old, or you may not do this. Go back, reload the page and try again.")
-                    .render(null, request, response);
+            page(status, "Nothing was done", why).render(null, request, response);
         } catch (IOException | RuntimeException e) {
             throw e;
         } catch (Exception e) {

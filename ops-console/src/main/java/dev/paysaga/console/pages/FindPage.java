@@ -5,14 +5,15 @@ import dev.paysaga.console.client.ParkedEventItem;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
+import dev.paysaga.console.domain.SearchText;
 import dev.paysaga.console.store.EventStore;
 import dev.paysaga.console.store.OrderIndex;
 import dev.paysaga.console.store.OrderIndex.Filter;
 import dev.paysaga.console.store.SeenOrder;
+import dev.paysaga.saga.Names;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -20,8 +21,8 @@ import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.view.RedirectView;
 
 /**
- * One field for any number: order id, merchant's number, payer's account, or the id of an event, a work order or a parked event. A
- * single hit opens at once.
+ * One field for any number: of an order or a refund, a payer's account, or the id of an order, event, work order or parked event.
+ * A single exact match opens at once.
  */
 @Controller
 public class FindPage {
@@ -38,34 +39,36 @@ public class FindPage {
         this.services = services;
     }
 
-    /** Nothing was found for this text. */
-    public record Content(String text) {}
+    /** Nothing matches this text exactly. */
+    public record Content(String text, List<SeenOrder> similar) {}
 
     @GetMapping("/find")
     View find(@RequestParam(defaultValue = "") String q) {
-        String text = q.strip();
-        if (text.isEmpty()) {
+        if (Names.normalized(q).isEmpty()) {
             return new RedirectView("/orders", true);
         }
-        UUID id = uuid(text);
-        if (id != null) {
-            return byId(id).<View>map(address -> new RedirectView(address, true))
-                    .orElseGet(() -> pages.show("notFound", new Content(text)));
-        }
-        List<SeenOrder> found = orders.list(Filter.of(text), null, 2);
+        List<SeenOrder> found = orders.list(Filter.of(q), null, 2);
         return switch (found.size()) {
-            case 0 -> pages.show("notFound", new Content(text));
+            case 0 -> findElsewhere(new SearchText(q));
             case 1 -> new RedirectView("/orders/" + found.getFirst().orderId(), true);
-            default -> new RedirectView("/orders" + new Query().with("q", text), true);
+            default -> new RedirectView("/orders" + new Query().with("q", q), true);
         };
     }
 
-    private Optional<String> byId(UUID id) {
-        if (orders.find(id).isPresent()) {
-            return Optional.of("/orders/" + id);
+    private View findElsewhere(SearchText text) {
+        Optional<String> address = text.id().flatMap(this::byId);
+        if (address.isPresent()) {
+            return new RedirectView(address.get(), true);
         }
+        List<SeenOrder> similar = text.ending()
+                .map(end -> orders.endingWith(end, MergedList.SIZE))
+                .orElse(List.of());
+        return pages.show("notFound", new Content(Names.normalized(text.typed()), similar));
+    }
+
+    private Optional<String> byId(UUID id) {
         Optional<String> order = events.find(id)
-                .map(event -> uuid(event.key()))
+                .flatMap(event -> new SearchText(event.key()).id())
                 .filter(key -> orders.find(key).isPresent())
                 .map(key -> "/orders/" + key + "#" + id);
         return order.or(() -> inServices("/work-orders/", "v1/work-orders/" + id, id, WorkOrderItem.class))
@@ -84,13 +87,5 @@ public class FindPage {
                 .map(Reply::service)
                 .findFirst()
                 .map(service -> page + service + "/" + id);
-    }
-
-    private static @Nullable UUID uuid(String text) {
-        try {
-            return UUID.fromString(text);
-        } catch (IllegalArgumentException e) {
-            return null;
-        }
     }
 }

@@ -12,12 +12,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operator null on pages that need no sign-in
  * @param csrf token for forms
- * @param path of the request
+ * @param root the context path, with which every address begins; empty for none
+ * @param returnTo see {@link ReturnPage}
+ * @param path of the request, without the context path
  * @param query of the request, or an empty text
  * @param resource the address of a style sheet or script, with a hash of its content
  */
 public record Frame(
-        @Nullable Operator operator, String csrf, String path, String query, UnaryOperator<String> resource) {
+        @Nullable Operator operator,
+        String csrf,
+        String root,
+        String returnTo,
+        String path,
+        String query,
+        UnaryOperator<String> resource) {
 
     /** A link of the main menu, with the key that follows {@code g}. */
     public record Link(String address, String label, String key) {}
@@ -50,7 +58,7 @@ public record Frame(
         String filter = Arrays.stream(query.split("&"))
                 .filter(parameter -> !parameter.isEmpty() && !parameter.matches("(after|done|csv)=.*"))
                 .collect(Collectors.joining("&"));
-        return path + "?" + (filter.isEmpty() ? "" : filter + "&") + "csv=true";
+        return root + path + "?" + (filter.isEmpty() ? "" : filter + "&") + "csv=true";
     }
 
     public boolean mayAct() {

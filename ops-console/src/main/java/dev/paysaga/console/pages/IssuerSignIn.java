@@ -1,6 +1,7 @@
 package dev.paysaga.console.pages;
 
 import dev.paysaga.console.Operator;
+import dev.paysaga.console.store.SessionTokens;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -20,13 +21,13 @@ import org.springframework.security.oauth2.client.registration.ClientRegistratio
 import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestCustomizers;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizedClientRepository;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
 import org.springframework.security.oauth2.jwt.JwtException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Signs people in at an OpenID Connect issuer: code flow with PKCE. What counts afterwards is the person's access token, as if the
- * person had pasted it: services are called with it, and the session ends with it.
+ * person had pasted it: services are called with it. The refresh token, if there is one, renews it.
  */
 final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurity>> {
 
@@ -36,13 +37,14 @@ final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurit
     private static final Logger log = LoggerFactory.getLogger(IssuerSignIn.class);
 
     private final ClientRegistrationRepository registrations;
-    private final SessionTokenFilter tokens;
+    private final OperatorSessions sessions;
     private final SignInPage page;
     private final JsonMapper json;
 
-    IssuerSignIn(ClientRegistrationRepository registrations, JwtDecoder decoder, SignInPage page, JsonMapper json) {
+    IssuerSignIn(
+            ClientRegistrationRepository registrations, OperatorSessions sessions, SignInPage page, JsonMapper json) {
         this.registrations = registrations;
-        this.tokens = new SessionTokenFilter(decoder);
+        this.sessions = sessions;
         this.page = page;
         this.json = json;
     }
@@ -53,7 +55,7 @@ final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurit
         resolver.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
         login.loginPage("/sign-in")
                 .clientRegistrationRepository(registrations)
-                .authorizedClientRepository(new AccessToken())
+                .authorizedClientRepository(new IssuedTokens())
                 .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(resolver)
                         .authorizationRequestRepository(new SignInCookie(registrations, json)))
                 .successHandler(this::signIn)
@@ -62,9 +64,9 @@ final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurit
 
     private void signIn(HttpServletRequest request, HttpServletResponse response, Authentication person)
             throws IOException, ServletException {
-        String token = AccessToken.of(request);
+        SessionTokens tokens = IssuedTokens.of(request);
         try {
-            if (!Operator.isOperator(tokens.authenticate(token).getAuthorities())) {
+            if (!Operator.isOperator(sessions.authenticate(tokens.accessToken()).getAuthorities())) {
                 refuse(
                         HttpStatus.FORBIDDEN,
                         "You are known, but may not use the console: your access token has neither the scope ops nor"
@@ -82,7 +84,7 @@ final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurit
                     response);
             return;
         }
-        SessionTokenFilter.signIn(request, token);
+        sessions.signIn(request, response, tokens);
         response.sendRedirect(request.getContextPath()
                 + SignInPage.ownPage(Objects.toString(request.getAttribute(SignInCookie.TO), "/")));
     }
@@ -109,13 +111,13 @@ final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurit
         }
     }
 
-    /** Hands the access token over within the request, instead of keeping it together with refresh tokens. */
-    private static final class AccessToken implements OAuth2AuthorizedClientRepository {
+    /** Hands the tokens over within the request. Spring's repositories would store them unencrypted. */
+    private static final class IssuedTokens implements OAuth2AuthorizedClientRepository {
 
-        private static final String NAME = AccessToken.class.getName();
+        private static final String NAME = IssuedTokens.class.getName();
 
-        static String of(HttpServletRequest request) {
-            return Objects.toString(request.getAttribute(NAME), "");
+        static SessionTokens of(HttpServletRequest request) {
+            return (SessionTokens) Objects.requireNonNull(request.getAttribute(NAME));
         }
 
         @Override
@@ -130,7 +132,13 @@ final class IssuerSignIn implements Customizer<OAuth2LoginConfigurer<HttpSecurit
                 Authentication person,
                 HttpServletRequest request,
                 HttpServletResponse response) {
-            request.setAttribute(NAME, client.getAccessToken().getTokenValue());
+            OAuth2RefreshToken refresh = client.getRefreshToken();
+            request.setAttribute(
+                    NAME,
+                    new SessionTokens(
+                            client.getAccessToken().getTokenValue(),
+                            refresh == null ? null : refresh.getTokenValue(),
+                            client.getClientRegistration().getRegistrationId()));
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.paysaga.console.client.OrderStatement;
 import dev.paysaga.console.client.ParkedEventItem;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.client.WebhookDeliveryItem;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.pages.CsvFile.Part;
 import dev.paysaga.console.pages.MergedList.Row;
@@ -14,11 +15,13 @@ import dev.paysaga.console.store.OrderIndex.Filter;
 import dev.paysaga.console.store.SeenOrder;
 import dev.paysaga.reconciliation.Standing;
 import dev.paysaga.reconciliation.Standing.Open;
+import dev.paysaga.saga.Names;
 import dev.paysaga.saga.web.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +72,7 @@ public class OrderPages {
      *
      * @param seen what the console's own index knows of it
      * @param standing null if order-service did not answer
+     * @param deliveries its webhooks; with {@code hasMore} if not all of them could be read
      * @param missing services that did not answer, with the reason
      */
     public record OneContent(
@@ -78,6 +82,7 @@ public class OrderPages {
             @Nullable Standing standing,
             List<Row<WorkOrderItem>> workOrders,
             List<Row<ParkedEventItem>> parkedEvents,
+            WebhookDeliveryItem.Page deliveries,
             List<Reply<?>> missing) {}
 
     @GetMapping
@@ -90,7 +95,8 @@ public class OrderPages {
             @RequestParam(required = false) @Nullable UUID after,
             @RequestParam(defaultValue = "false") boolean csv) {
         Duration quietFor = quiet.isBlank() ? null : Duration.ofMinutes(minutes(quiet));
-        var filter = new Filter(q.strip(), merchantId.strip(), lastEvent, unsettled, quietFor, null, null);
+        var filter = new Filter(
+                Names.normalized(q).isEmpty() ? "" : q, merchantId.strip(), lastEvent, unsettled, quietFor, null, null);
         if (csv) {
             return file(filter);
         }
@@ -168,7 +174,9 @@ public class OrderPages {
     @GetMapping("/{id}/progress")
     View progress(@PathVariable UUID id) {
         OneContent content = read(id);
-        boolean settled = content.standing() != null && content.standing().reason() == Standing.Reason.SETTLED;
+        boolean settled = content.standing() != null
+                && content.standing().reason() == Standing.Reason.SETTLED
+                && !content.deliveries().hasPending();
         return pages.show(settled ? Pages.STOP_POLLING : HttpStatus.OK.value(), "part/progress", content);
     }
 
@@ -187,6 +195,7 @@ public class OrderPages {
                 service -> "v1/parked-events?key=" + id,
                 ParkedEventItem.Page.class,
                 operator.token());
+        WebhookDeliveryItem.Page deliveries = deliveries(statement, operator);
         MergedList<WorkOrderItem> orders = MergedList.of(
                 workOrders.join(),
                 Cursor.parse(null),
@@ -208,7 +217,20 @@ public class OrderPages {
                 standing(statement, orders.rows(), events.rows()),
                 orders.rows(),
                 events.rows(),
+                deliveries,
                 missing(statement.missing(), orders.missing()));
+    }
+
+    private WebhookDeliveryItem.Page deliveries(OrderStatement statement, Operator operator) {
+        if (statement.rows("notification", "notifications").isEmpty()) {
+            return new WebhookDeliveryItem.Page(List.of(), false);
+        }
+        Reply<WebhookDeliveryItem.Page> reply = services.get(
+                "notification",
+                "v1/webhook-deliveries?limit=200&orderId=" + statement.orderId(),
+                WebhookDeliveryItem.Page.class,
+                operator.token());
+        return Objects.requireNonNullElse(reply.value(), new WebhookDeliveryItem.Page(List.of(), true));
     }
 
     /** Most orders need no decision, and a page with fewer questions comes sooner. */

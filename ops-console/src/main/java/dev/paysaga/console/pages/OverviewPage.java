@@ -6,13 +6,13 @@ import dev.paysaga.console.client.Recent;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
-import dev.paysaga.console.domain.Money;
 import dev.paysaga.console.store.DifferenceStore;
 import dev.paysaga.console.store.OrderIndex;
 import dev.paysaga.console.store.OrderIndex.Filter;
 import dev.paysaga.console.store.SampleStore;
 import dev.paysaga.console.store.SampleStore.Point;
 import dev.paysaga.console.store.SeenOrder;
+import dev.paysaga.events.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,7 +155,7 @@ public class OverviewPage {
         return String.join(
                 ", ",
                 sums.entrySet().stream()
-                        .map(sum -> Money.text(sum.getValue(), sum.getKey()))
+                        .map(sum -> Amounts.format(sum.getValue(), sum.getKey()))
                         .toList());
     }
 

@@ -14,7 +14,6 @@ import org.springframework.security.config.annotation.web.configurers.HeadersCon
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
 import org.springframework.security.oauth2.client.registration.SupplierClientRegistrationRepository;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
 import org.springframework.security.web.context.NullSecurityContextRepository;
@@ -68,26 +67,27 @@ class PageSecurity {
     SecurityFilterChain pageChain(
             HttpSecurity http,
             ErrorPages errors,
-            JwtDecoder decoder,
+            OperatorSessions sessions,
             SignInPage signInPage,
             ObjectProvider<ClientRegistrationRepository> issuers,
             JsonMapper json) {
         // In a cookie: a token in the session would make a session for each visitor of the sign-in page.
         var csrf = new CookieCsrfTokenRepository();
         csrf.setCookieCustomizer(cookie -> cookie.sameSite("Strict"));
-        issuers.ifAvailable(known -> http.oauth2Login(new IssuerSignIn(known, decoder, signInPage, json)));
+        issuers.ifAvailable(known -> http.oauth2Login(new IssuerSignIn(known, sessions, signInPage, json)));
+        var entryPoint = new SignInEntryPoint(errors);
         return http.securityMatchers(
                         requests -> requests.requestMatchers(PUBLIC).requestMatchers(PAGES))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(PUBLIC)
                         .permitAll()
                         .anyRequest()
                         .hasAnyAuthority(Operator.ACT, Operator.READ))
-                .addFilterBefore(new SessionTokenFilter(decoder), AnonymousAuthenticationFilter.class)
-                // Only SessionTokenFilter writes to sessions: visitors who are not signed in must not make any.
+                .addFilterBefore(new SessionTokenFilter(sessions), AnonymousAuthenticationFilter.class)
+                // Only OperatorSessions writes to sessions: visitors who are not signed in must not make any.
                 .securityContext(context -> context.securityContextRepository(new NullSecurityContextRepository()))
                 .requestCache(AbstractHttpConfigurer::disable)
-                .exceptionHandling(refused ->
-                        refused.authenticationEntryPoint(new SignInEntryPoint()).accessDeniedHandler(errors))
+                .exceptionHandling(
+                        refused -> refused.authenticationEntryPoint(entryPoint).accessDeniedHandler(entryPoint))
                 .csrf(protection -> protection.csrfTokenRepository(csrf))
                 .logout(signOut -> signOut.logoutUrl("/sign-out").logoutSuccessUrl("/sign-in?signed-out"))
                 .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_POLICY))

@@ -9,6 +9,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -87,9 +88,14 @@ public final class Pages {
         Operator operator = signedIn != null && signedIn.getPrincipal() instanceof Operator known ? known : null;
         CsrfToken csrf = (CsrfToken) request.getAttribute(CsrfToken.class.getName());
         String query = request.getQueryString() == null ? "" : request.getQueryString();
-        return new Frame(operator, csrf == null ? "" : csrf.getToken(), request.getRequestURI(), query, path -> {
-            String address = resources.getForLookupPath(path);
-            return request.getContextPath() + (address == null ? path : address);
-        });
+        String root = request.getContextPath();
+        return new Frame(
+                operator,
+                csrf == null ? "" : csrf.getToken(),
+                root,
+                ReturnPage.of(request),
+                ReturnPage.path(request),
+                query,
+                path -> root + Objects.requireNonNullElse(resources.getForLookupPath(path), path));
     }
 }

@@ -1,6 +1,5 @@
 package dev.paysaga.console.pages;
 
-import dev.paysaga.console.Operator;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -9,43 +8,33 @@ import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
-import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
-import org.springframework.security.core.Authentication;
-import org.springframework.security.core.GrantedAuthority;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtException;
-import org.springframework.security.oauth2.server.resource.authentication.JwtGrantedAuthoritiesConverter;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/**
- * Signs a request in with the access token that its session holds, and ends the session together with the token. The session holds text
- * only, so that the next version of the console can read it.
- */
+/** Authenticates a request by its session, and ends a session that is too old or whose token is invalid. */
 final class SessionTokenFilter extends OncePerRequestFilter {
 
-    private static final String TOKEN = "accessToken";
+    private static final String UNVERIFIED = SessionTokenFilter.class.getName() + ".unverified";
 
     /** A session ends after a working day, however long its token is good. */
     private static final Duration LONGEST_SESSION = Duration.ofHours(8);
 
-    private final JwtDecoder decoder;
-    private final JwtGrantedAuthoritiesConverter scopes = new JwtGrantedAuthoritiesConverter();
+    private static final Logger log = LoggerFactory.getLogger(SessionTokenFilter.class);
 
-    SessionTokenFilter(JwtDecoder decoder) {
-        this.decoder = decoder;
+    private final OperatorSessions sessions;
+
+    SessionTokenFilter(OperatorSessions sessions) {
+        this.sessions = sessions;
     }
 
-    /** Makes the owner of a token the person of a new session; a new one, against session fixation. */
-    static void signIn(HttpServletRequest request, String token) {
-        HttpSession old = request.getSession(false);
-        if (old != null) {
-            old.invalidate();
-        }
-        request.getSession().setAttribute(TOKEN, token);
+    /** Whether the request is anonymous only because the issuer is unavailable. Its session is kept. */
+    static boolean couldNotVerify(HttpServletRequest request) {
+        return request.getAttribute(UNVERIFIED) != null;
     }
 
     private static boolean isTooOld(HttpSession session) {
@@ -60,22 +49,21 @@ final class SessionTokenFilter extends OncePerRequestFilter {
         HttpSession session = request.getSession(false);
         if (session != null && isTooOld(session)) {
             session.invalidate();
-        } else if (session != null && session.getAttribute(TOKEN) instanceof String token) {
+        } else if (session != null) {
             try {
-                SecurityContext context = SecurityContextHolder.createEmptyContext();
-                context.setAuthentication(authenticate(token));
-                SecurityContextHolder.setContext(context);
-            } catch (JwtException expired) {
+                sessions.resume(session, request).ifPresent(operator -> {
+                    SecurityContext context = SecurityContextHolder.createEmptyContext();
+                    context.setAuthentication(operator);
+                    SecurityContextHolder.setContext(context);
+                });
+            } catch (BadJwtException invalid) {
+                log.info("A session has ended: {}", invalid.getMessage());
                 session.invalidate();
+            } catch (JwtException e) {
+                log.warn("Could not verify the token of a session; its pages get 503: {}", e.getMessage());
+                request.setAttribute(UNVERIFIED, true);
             }
         }
         chain.doFilter(request, response);
-    }
-
-    /** @throws JwtException if the token is not valid, or not any more */
-    Authentication authenticate(String token) {
-        Jwt jwt = decoder.decode(token);
-        Collection<GrantedAuthority> authorities = scopes.convert(jwt);
-        return UsernamePasswordAuthenticationToken.authenticated(Operator.of(jwt, authorities), null, authorities);
     }
 }

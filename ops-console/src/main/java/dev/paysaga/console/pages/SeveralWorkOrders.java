@@ -5,7 +5,7 @@ import dev.paysaga.console.BatchService;
 import dev.paysaga.console.Operator;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
-import dev.paysaga.console.domain.Money;
+import dev.paysaga.console.domain.PlannedTransfer;
 import dev.paysaga.console.domain.WorkOrderActions;
 import dev.paysaga.console.domain.WorkOrderActions.Input;
 import dev.paysaga.console.domain.WorkOrderActions.Option;
@@ -13,9 +13,11 @@ import dev.paysaga.console.pages.MergedList.Row;
 import dev.paysaga.console.pages.Selection.Choice;
 import dev.paysaga.console.pages.Selection.Item;
 import dev.paysaga.console.pages.Selection.Ticked;
+import dev.paysaga.events.Amounts;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -38,12 +40,15 @@ public class SeveralWorkOrders {
     private final Pages pages;
     private final ServiceClient services;
     private final BatchService batches;
+    private final TransferPlanner planner;
     private final JsonMapper json;
 
-    SeveralWorkOrders(Pages pages, ServiceClient services, BatchService batches, JsonMapper json) {
+    SeveralWorkOrders(
+            Pages pages, ServiceClient services, BatchService batches, TransferPlanner planner, JsonMapper json) {
         this.pages = pages;
         this.services = services;
         this.batches = batches;
+        this.planner = planner;
         this.json = json;
     }
 
@@ -60,7 +65,8 @@ public class SeveralWorkOrders {
             @RequestParam UUID batch,
             @RequestParam String action,
             @RequestParam(defaultValue = "") String note,
-            @RequestParam(defaultValue = "") String confirm) {
+            @RequestParam(defaultValue = "") String confirm,
+            @RequestParam(defaultValue = "") String confirmed) {
         if (batches.isKnown(batch)) {
             return BatchPages.redirect(batch);
         }
@@ -71,23 +77,59 @@ public class SeveralWorkOrders {
         if (choice == null) {
             return refuse(selection, "Nothing was done. This action does not fit these work orders any more.");
         }
-        String currency = currency(orders);
-        if (choice.confirm() != null
-                && (currency == null || !Money.isSame(confirm, sum(orders).longValueExact(), currency))) {
-            return refuse(selection, "Nothing was done. To confirm, type the sum: " + choice.confirm() + ".");
+        Option option =
+                WorkOrderActions.find(orders.getFirst().item().kind(), action).orElseThrow();
+        var transfers = new LinkedHashMap<Row<WorkOrderItem>, PlannedTransfer>();
+        if (option.movesMoney()) {
+            String refusal = sumRefusal(confirm, orders);
+            if (refusal != null) {
+                return refuse(selection, "Nothing was done. " + refusal);
+            }
+            orders.forEach(order -> transfers.put(order, planner.outOfSuspense(order.item(), option, "")));
+            List<PlannedTransfer> planned = List.copyOf(transfers.values());
+            if (!confirmed.equals(Confirmation.digest(planned))) {
+                return review(selection, choice, note, planned);
+            }
         }
         List<Command> commands = orders.stream()
-                .map(order -> command(batch, order, choice, note.strip()))
+                .map(order -> command(batch, order, choice, note.strip(), transfers.get(order)))
                 .toList();
         batches.start(batch, commands, Operator.current());
         return BatchPages.redirect(batch);
+    }
+
+    private static @Nullable String sumRefusal(String typed, List<Row<WorkOrderItem>> orders) {
+        String currency = Objects.requireNonNull(currency(orders));
+        BigInteger sum = sum(orders);
+        try {
+            return BigInteger.valueOf(Amounts.parse(typed, currency)).equals(sum)
+                    ? null
+                    : "To confirm, type the sum: " + Amounts.format(sum, currency) + ".";
+        } catch (NumberFormatException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    private View review(Selection selection, Choice choice, String note, List<PlannedTransfer> transfers) {
+        List<String> rows =
+                selection.items().stream().map(item -> item.ticked().toString()).toList();
+        Map<String, List<String>> fields = Map.of(
+                "row", rows,
+                "batch", List.of(selection.batch().toString()),
+                "action", List.of(choice.action()),
+                "note", List.of(note),
+                "confirm", List.of(Objects.requireNonNull(choice.confirm())));
+        return pages.show(
+                "confirmation",
+                new Confirmation(choice.label(), transfers, selection.leftOut(), selection.address(), fields));
     }
 
     private View refuse(Selection selection, String why) {
         return pages.show(HttpStatus.BAD_REQUEST, "selection", selection.refused(why));
     }
 
-    private Command command(UUID batch, Row<WorkOrderItem> row, Choice choice, String note) {
+    private Command command(
+            UUID batch, Row<WorkOrderItem> row, Choice choice, String note, @Nullable PlannedTransfer transfer) {
         WorkOrderItem order = row.item();
         var body = new LinkedHashMap<String, Object>();
         body.put("action", choice.action());
@@ -102,7 +144,7 @@ public class SeveralWorkOrders {
                         batch,
                         "v1/work-orders/" + order.id() + "/resolution",
                         json.writeValueAsString(body),
-                        choice.label() + ": " + order.kind() + (money(order) == null ? "" : " of " + money(order)),
+                        choice.label() + ": " + order.kind() + (transfer == null ? "" : ", " + transfer),
                         note.isEmpty() ? null : note);
     }
 
@@ -155,7 +197,7 @@ public class SeveralWorkOrders {
                 option.action(),
                 option.label(),
                 option.effect(),
-                option.input().confirmsAmount() && currency != null ? Money.text(sum(orders), currency) : null);
+                option.input().confirmsAmount() && currency != null ? Amounts.format(sum(orders), currency) : null);
     }
 
     /** The currency of all of them; null if there are several or none. */
@@ -179,6 +221,8 @@ public class SeveralWorkOrders {
     }
 
     private static @Nullable String money(WorkOrderItem order) {
-        return order.amount() == null || order.currency() == null ? null : Money.text(order.amount(), order.currency());
+        return order.amount() == null || order.currency() == null
+                ? null
+                : Amounts.format(order.amount(), order.currency());
     }
 }

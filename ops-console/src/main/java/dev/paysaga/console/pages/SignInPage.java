@@ -1,14 +1,16 @@
 package dev.paysaga.console.pages;
 
 import dev.paysaga.console.Operator;
+import dev.paysaga.console.store.SessionTokens;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties;
 import org.springframework.http.HttpStatus;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,12 +29,12 @@ import org.springframework.web.servlet.view.RedirectView;
 public class SignInPage {
 
     private final Pages pages;
-    private final SessionTokenFilter tokens;
+    private final OperatorSessions sessions;
     private final List<Issuer> issuers;
 
-    SignInPage(Pages pages, JwtDecoder decoder, ObjectProvider<OAuth2ClientProperties> clients) {
+    SignInPage(Pages pages, OperatorSessions sessions, ObjectProvider<OAuth2ClientProperties> clients) {
         this.pages = pages;
-        this.tokens = new SessionTokenFilter(decoder);
+        this.sessions = sessions;
         this.issuers = clients.stream()
                 .flatMap(properties -> properties.getRegistration().entrySet().stream())
                 .map(client -> new Issuer(
@@ -49,7 +51,7 @@ public class SignInPage {
      *
      * @param issuers where people can sign in without a token
      * @param to the page to go on with
-     * @param problem why the token was refused
+     * @param problem why the token was refused, or why a sign-in is needed
      * @param needsHttps whether the browser would not send the session's cookie back
      */
     public record Content(
@@ -59,22 +61,38 @@ public class SignInPage {
     View show(
             @RequestParam(defaultValue = "/") String to,
             @RequestParam(name = "signed-out", required = false) @Nullable String signedOut,
+            @RequestParam(defaultValue = "") String ended,
             HttpServletRequest request) {
-        return pages.show("signIn", new Content(issuers, to, null, signedOut != null, needsHttps(request)));
+        String problem = switch (ended) {
+            case "form" -> "Your session has ended. Nothing was done. Sign in, then submit the form again.";
+            case "page" -> "Your session has ended. Sign in to return to the page.";
+            default -> null;
+        };
+        return pages.show("signIn", new Content(issuers, to, problem, signedOut != null, needsHttps(request)));
     }
 
     @PostMapping
-    View signIn(@RequestParam String token, @RequestParam(defaultValue = "/") String to, HttpServletRequest request) {
+    View signIn(
+            @RequestParam String token,
+            @RequestParam(defaultValue = "/") String to,
+            HttpServletRequest request,
+            HttpServletResponse response) {
         String given = token.strip();
         try {
-            if (!Operator.isOperator(tokens.authenticate(given).getAuthorities())) {
+            if (!Operator.isOperator(sessions.authenticate(given).getAuthorities())) {
                 return refuse(HttpStatus.FORBIDDEN, "This token has neither the scope ops nor ops:read.", to, request);
             }
-        } catch (JwtException e) {
+        } catch (BadJwtException e) {
             return refuse(
                     HttpStatus.UNAUTHORIZED, "This token is not valid, or has expired. Get a new one.", to, request);
+        } catch (JwtException e) {
+            return refuse(
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    "The token cannot be verified because its issuer is unavailable. Try again in a moment.",
+                    to,
+                    request);
         }
-        SessionTokenFilter.signIn(request, given);
+        sessions.signIn(request, response, SessionTokens.pasted(given));
         return new RedirectView(ownPage(to), true);
     }
 

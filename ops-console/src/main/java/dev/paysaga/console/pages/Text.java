@@ -1,5 +1,6 @@
 package dev.paysaga.console.pages;
 
+import dev.paysaga.events.Amounts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,6 +30,11 @@ public final class Text {
     public static String shortId(UUID id) {
         String text = id.toString();
         return "…" + text.substring(text.length() - SHORT_ID);
+    }
+
+    /** An amount with its sign, such as {@code +6.00 EUR}; empty for zero. */
+    public static String change(long minorUnits, String currency) {
+        return minorUnits == 0 ? "" : (minorUnits > 0 ? "+" : "") + Amounts.format(minorUnits, currency);
     }
 
     /** A value for the query part of an address. */

@@ -5,7 +5,7 @@ import dev.paysaga.console.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
-import dev.paysaga.console.domain.Money;
+import dev.paysaga.console.domain.PlannedTransfer;
 import dev.paysaga.console.domain.WorkOrderActions;
 import dev.paysaga.console.domain.WorkOrderActions.Input;
 import dev.paysaga.console.domain.WorkOrderActions.Option;
@@ -15,8 +15,8 @@ import dev.paysaga.console.store.ActionStore;
 import dev.paysaga.console.store.DifferenceStore;
 import dev.paysaga.console.store.RecordedAction;
 import dev.paysaga.console.store.RecordedDifference;
+import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.web.Problem;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,14 +40,12 @@ import tools.jackson.databind.json.JsonMapper;
 @RequestMapping("/work-orders")
 public class WorkOrderPages {
 
-    /** As long as the services take. */
-    private static final int LONGEST_NOTE = 1000;
-
     private final Pages pages;
     private final ServiceClient services;
     private final ActionService actions;
     private final ActionStore log;
     private final DifferenceStore differences;
+    private final TransferPlanner planner;
     private final JsonMapper json;
 
     WorkOrderPages(
@@ -56,12 +54,14 @@ public class WorkOrderPages {
             ActionService actions,
             ActionStore log,
             DifferenceStore differences,
+            TransferPlanner planner,
             JsonMapper json) {
         this.pages = pages;
         this.services = services;
         this.actions = actions;
         this.log = log;
         this.differences = differences;
+        this.planner = planner;
         this.json = json;
     }
 
@@ -98,6 +98,7 @@ public class WorkOrderPages {
      * @param keys an id for each option: two clicks on a button are one action
      * @param difference what a work order about a difference is about; null for others
      * @param done the action that has just been taken here; null for none
+     * @param refused the form that was refused; null for none
      * @param problem why a form was refused; null for none
      */
     public record OneContent(
@@ -108,7 +109,16 @@ public class WorkOrderPages {
             @Nullable RecordedDifference difference,
             List<RecordedAction> actions,
             @Nullable RecordedAction done,
-            @Nullable String problem) {}
+            @Nullable DecisionForm refused,
+            @Nullable String problem) {
+
+        /** What the fields of an option show. */
+        public DecisionForm form(Option option) {
+            return refused != null && refused.action().equals(option.action())
+                    ? refused
+                    : DecisionForm.initial(option, difference);
+        }
+    }
 
     @GetMapping
     View list(
@@ -214,17 +224,23 @@ public class WorkOrderPages {
             }
         }
         return sums.entrySet().stream()
-                .map(sum -> Money.text(sum.getValue(), sum.getKey()))
+                .map(sum -> Amounts.format(sum.getValue(), sum.getKey()))
                 .toList();
     }
 
     @GetMapping("/{service}/{id}")
     View show(
             @PathVariable String service, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID done) {
-        return show(HttpStatus.OK, service, id, done, null);
+        return show(HttpStatus.OK, service, id, done, null, null);
     }
 
-    private View show(HttpStatus status, String service, UUID id, @Nullable UUID done, @Nullable String problem) {
+    private View show(
+            HttpStatus status,
+            String service,
+            UUID id,
+            @Nullable UUID done,
+            @Nullable DecisionForm refused,
+            @Nullable String problem) {
         WorkOrderItem order = find(service, id);
         List<Option> options = order.isOpen() ? WorkOrderActions.of(order.kind()) : List.of();
         var keys = new LinkedHashMap<String, UUID>();
@@ -242,6 +258,7 @@ public class WorkOrderPages {
                                 : null,
                         log.list(null, id, null, MergedList.SIZE),
                         done == null ? null : log.find(done).orElse(null),
+                        refused,
                         problem));
     }
 
@@ -263,10 +280,8 @@ public class WorkOrderPages {
         return reply.value();
     }
 
-    /** The fields of a form; those that an action does not need are empty. */
-    record Decision(String action, String note, String amount, String account, String currency) {}
-
-    @PostMapping("/{service}/{id}")
+    /** Forms about money go to {@code review}, which a replica of release 0.2.0 does not have: it would act at once. */
+    @PostMapping({"/{service}/{id}", "/{service}/{id}/review"})
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
     View decide(
             @PathVariable String service,
@@ -276,65 +291,60 @@ public class WorkOrderPages {
             @RequestParam(defaultValue = "") String note,
             @RequestParam(defaultValue = "") String amount,
             @RequestParam(defaultValue = "") String account,
-            @RequestParam(defaultValue = "") String currency) {
-        var decision = new Decision(action, note.strip(), amount.strip(), account.strip(), currency.strip());
+            @RequestParam(defaultValue = "") String currency,
+            @RequestParam(defaultValue = "") String confirmed) {
+        var form = new DecisionForm(action, note, amount, account, currency);
         WorkOrderItem order = find(service, id);
         Option option = WorkOrderActions.find(order.kind(), action)
                 .orElseThrow(() -> Problem.of(
                         HttpStatus.BAD_REQUEST, "action-unknown", order.kind() + " has no action " + action + "."));
-        var errors = new ArrayList<String>();
-        String body = body(order, option, decision, errors);
-        if (!errors.isEmpty()) {
-            return show(HttpStatus.BAD_REQUEST, service, id, null, String.join(" ", errors));
+        String refusal = form.refusal(order, option);
+        if (refusal != null) {
+            return show(HttpStatus.BAD_REQUEST, service, id, null, form, "Nothing was done. " + refusal);
+        }
+        String address = "/work-orders/" + service + "/" + id;
+        String title = option.label() + ": " + order.kind();
+        if (option.movesMoney()) {
+            PlannedTransfer transfer = option.input() == Input.POSTING
+                    ? PlannedTransfer.intoSuspense(form.account(), form.minorUnits(order), form.currency())
+                    : planner.outOfSuspense(order, option, form.account());
+            if (!confirmed.equals(Confirmation.digest(List.of(transfer)))) {
+                return order.isOpen()
+                        ? review(address, order, option, form, transfer)
+                        : show(HttpStatus.CONFLICT, service, id, null, null, "This work order is already resolved.");
+            }
+            title += ", " + transfer;
         }
         RecordedAction done = actions.execute(
                 new ActionService.Command(
                         key,
                         service,
                         "v1/work-orders/" + id + "/resolution",
-                        body,
+                        json.writeValueAsString(form.body(order, option)),
                         id,
-                        option.label() + ": " + order.kind() + amountOf(order),
-                        decision.note().isEmpty() ? null : decision.note()),
+                        title,
+                        form.note().isEmpty() ? null : form.note()),
                 Operator.current());
-        return new RedirectView("/work-orders/" + service + "/" + id + "?done=" + done.id(), true);
+        return new RedirectView(address + "?done=" + done.id(), true);
     }
 
-    private static String amountOf(WorkOrderItem order) {
-        return order.amount() == null || order.currency() == null
-                ? ""
-                : " of " + Money.text(order.amount(), order.currency());
-    }
-
-    private String body(WorkOrderItem order, Option option, Decision decision, List<String> errors) {
-        var body = new LinkedHashMap<String, Object>();
-        body.put("action", option.action());
-        if (decision.note().length() > LONGEST_NOTE) {
-            errors.add("The note may have " + LONGEST_NOTE + " characters.");
-        }
-        if (!decision.note().isEmpty()) {
-            body.put("note", decision.note());
-        }
-        if (option.input().confirmsAmount() && order.amount() != null && order.currency() != null) {
-            if (Money.isSame(decision.amount(), order.amount(), order.currency())) {
-                body.put("amount", order.amount());
-            } else {
-                errors.add("Nothing was done. To confirm, type the amount: "
-                        + Money.text(order.amount(), order.currency()) + ".");
-            }
-        }
-        if (option.input() == Input.ACCOUNT && !decision.account().isEmpty()) {
-            body.put("account", decision.account());
-        }
-        if (option.input() == Input.POSTING) {
-            body.put("account", decision.account());
-            body.put("currency", decision.currency());
-            Money.minorUnits(decision.amount(), decision.currency())
-                    .ifPresentOrElse(
-                            units -> body.put("amount", units),
-                            () -> errors.add(
-                                    "Nothing was done. Type an amount such as 6.00, or -6.00 for what is missing."));
-        }
-        return json.writeValueAsString(body);
+    private View review(
+            String address, WorkOrderItem order, Option option, DecisionForm form, PlannedTransfer transfer) {
+        String amount = form.formatted(order);
+        String warning = differences
+                .find(order.id())
+                .map(RecordedDifference::offBy)
+                .filter(offBy -> !offBy.isEmpty() && !offBy.equals(amount))
+                .map(offBy -> amount + " does not match the difference of " + offBy + ".")
+                .orElse(null);
+        Map<String, List<String>> fields = Map.of(
+                "key", List.of(UUID.randomUUID().toString()),
+                "action", List.of(form.action()),
+                "note", List.of(form.note()),
+                "amount", List.of(amount),
+                "account", List.of(form.account()),
+                "currency", List.of(form.currency()));
+        return pages.show(
+                "confirmation", new Confirmation(option.label(), List.of(transfer), warning, address, fields));
     }
 }

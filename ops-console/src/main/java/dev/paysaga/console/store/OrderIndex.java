@@ -1,5 +1,7 @@
 package dev.paysaga.console.store;
 
+import dev.paysaga.console.domain.SearchText;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.jdbc.Rows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,6 +30,11 @@ public final class OrderIndex {
     private static final String UNSETTLED =
             "last_event not in ('OrderPaid', 'OrderClosed', 'OrderRefunded', 'OrderRefundFailed')";
 
+    private static final List<String> BY_NAME = List.of(
+            "out_trade_no = ?",
+            "payer_account_id = ?",
+            "order_id in (select order_id from refunds_seen where refund_no = ?)");
+
     private static final int TIME_SHIFT = 16;
 
     private final JdbcOperations jdbc;
@@ -39,7 +46,7 @@ public final class OrderIndex {
     /**
      * What a list is limited to; null and empty for no limit.
      *
-     * @param text merchant's number, payer's account, or order id; exact
+     * @param text order number, refund number, payer's account, or order id; exact
      * @param lastEvent type of the latest event
      * @param unsettled only orders that wait for something
      * @param quietFor only orders without an event of order-service for this long
@@ -91,6 +98,22 @@ public final class OrderIndex {
         }
     }
 
+    /** Makes orders findable by their refund numbers. Call it after {@link #merge}. */
+    public void addRefunds(Collection<RefundRequested> refunds) {
+        if (!refunds.isEmpty()) {
+            jdbc.update(
+                    """
+                    insert into refunds_seen (order_id, refund_no)
+                    select order_id, refund_no
+                      from unnest(?::uuid[], ?::text[]) as r (order_id, refund_no) join orders_seen using (order_id)
+                     order by order_id, refund_no
+                    on conflict do nothing
+                    """,
+                    Rows.column(refunds, UUID[]::new, RefundRequested::getOrderId),
+                    Rows.column(refunds, String[]::new, RefundRequested::getRefundNo));
+        }
+    }
+
     public Optional<SeenOrder> find(UUID orderId) {
         return jdbc.query("select * from orders_seen where order_id = ?", OrderIndex::read, orderId).stream()
                 .findFirst();
@@ -136,14 +159,39 @@ public final class OrderIndex {
         if (filter.text().isEmpty()) {
             return jdbc.query(page + latest, OrderIndex::read, values.toArray());
         }
-        // Two queries with an index each. With "or", PostgreSQL would read all orders from the latest on.
-        values.add(filter.text());
-        values.addAll(List.copyOf(values));
+        // One query for each index. With "or", PostgreSQL would read all orders from the latest on.
+        var queries = new ArrayList<String>();
+        var parameters = new ArrayList<Object>();
+        matches(new SearchText(filter.text())).forEach(match -> {
+            queries.add("(" + page + " and " + match.condition() + latest + ")");
+            parameters.addAll(values);
+            parameters.add(match.value());
+        });
+        return queries.isEmpty()
+                ? List.of()
+                : jdbc.query(String.join(" union ", queries) + latest, OrderIndex::read, parameters.toArray());
+    }
+
+    private record Match(String condition, Object value) {}
+
+    private static List<Match> matches(SearchText text) {
+        var matches = new ArrayList<Match>();
+        text.names().forEach(name -> BY_NAME.forEach(condition -> matches.add(new Match(condition, name))));
+        text.id().ifPresent(id -> matches.add(new Match("order_id = ?", id)));
+        return matches;
+    }
+
+    /** Orders whose number ends with this text, or whose id has it as its last 8 digits. Case is ignored. */
+    public List<SeenOrder> endingWith(String end, int limit) {
         return jdbc.query(
-                "(" + page + " and out_trade_no = ?" + latest + ") union (" + page + " and payer_account_id = ?"
-                        + latest + ")" + latest,
-                OrderIndex::read,
-                values.toArray());
+                """
+                (select * from orders_seen
+                  where reverse(lower(out_trade_no)) collate "C" between reverse(lower(?)) and reverse(lower(?))
+                  order by reverse(lower(out_trade_no)) collate "C" limit ?)
+                union
+                (select * from orders_seen where right(order_id::text, 8) collate "C" = lower(?) limit ?)
+                order by order_id desc
+                """, OrderIndex::read, end, Character.toString(Character.MAX_CODE_POINT) + end, limit, end, limit);
     }
 
     /** Deletes settled orders that were placed longer ago than this. */

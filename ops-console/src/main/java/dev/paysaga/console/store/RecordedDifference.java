@@ -1,5 +1,6 @@
 package dev.paysaga.console.store;
 
+import dev.paysaga.events.Amounts;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,4 +22,13 @@ public record RecordedDifference(
         @Nullable String currency,
         @Nullable Long amount,
         Instant firstSeenAt,
-        @Nullable Instant reportedAt) {}
+        @Nullable Instant reportedAt) {
+
+    /** Such as {@code 6.50 EUR} or {@code 4 units}; empty if no quantity is wrong. */
+    public String offBy() {
+        if (amount == null) {
+            return "";
+        }
+        return currency == null ? amount + " units" : Amounts.format(amount, currency);
+    }
+}

@@ -32,10 +32,15 @@ final class AccessibilityCheck {
      * @param name of the page and its content, for findings and screenshots
      */
     List<String> findings(String address, String name) {
+        return findings(() -> browser.driver().get(address), name);
+    }
+
+    /** For a page that has no address of its own. */
+    List<String> findings(Runnable open, String name) {
         var findings = new ArrayList<String>();
         for (Theme theme : Theme.values()) {
             browser.prefer(theme);
-            browser.driver().get(address);
+            open.run();
             browser.await("h1", PATIENCE);
             String where = name + ", " + theme;
             screenshot(where);

@@ -6,9 +6,11 @@ import dev.paysaga.testkit.browser.Browser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
 
 /** Each page while account-service is down: no finding about accessibility, and no breach of the content security policy. */
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
@@ -27,7 +29,7 @@ class AccessibilityIT extends PagesInBrowser {
                 "/feed",
                 "/system",
                 "/actions",
-                "/find?q=no",
+                "/find?q=1000",
                 "/sign-in"
             })
     void a_page_has_no_finding_in_light_and_dark_whether_it_is_empty_or_full(String page) {
@@ -55,6 +57,20 @@ class AccessibilityIT extends PagesInBrowser {
                                 .replace("EVENT", text(shown.event()))
                                 .replace("UNREADABLE", text(shown.unreadableEvent())),
                         "full"))
+                .isEmpty();
+    }
+
+    @Test
+    void the_confirmation_of_a_transfer_has_no_finding_in_light_and_dark() {
+        UUID workOrder = fill().workOrder();
+        Runnable review = () -> {
+            browser.driver().get(address("/work-orders/console/" + workOrder));
+            await("input[name=amount]").clear();
+            await("input[name=amount]").sendKeys("6,50", Keys.ENTER);
+            await("#confirmation");
+        };
+
+        assertThat(new AccessibilityCheck(browser).findings(review, "confirmation"))
                 .isEmpty();
     }
 

@@ -12,13 +12,14 @@ import org.junit.jupiter.api.Test;
 /** Sign-in at an OpenID Connect issuer, as a browser does it. */
 class IssuerSignInIT extends LedgerServer {
 
-    private static final Pattern LINK = Pattern.compile("<a class=\"button\" href=\"([^\"]+)\">([^<]+)</a>");
+    private static final Pattern LINK =
+            Pattern.compile("<a class=\"button\" href=\"" + ROOT + "([^\"]+)\">([^<]+)</a>");
 
     private PageClient browser;
 
     @BeforeEach
     void start() {
-        browser = new PageClient(port);
+        browser = new PageClient(port, ROOT);
         ISSUER.scope = "ops";
     }
 
@@ -34,10 +35,10 @@ class IssuerSignInIT extends LedgerServer {
         HttpResponse<String> page = browser.get(link.group(1));
 
         assertThat(link.group(2)).isEqualTo("Sign in with Example &lt;issuer&gt;");
-        assertThat(page.uri().getPath()).isEqualTo("/ledger");
+        assertThat(page.uri().getPath()).isEqualTo(ROOT + "/ledger");
         assertThat(page.uri().getQuery()).isEqualTo("merchantId=acme");
         assertThat(page.body()).contains("ada", "Sign out");
-        assertThat(browser.get("/actions").uri().getPath()).isEqualTo("/actions");
+        assertThat(browser.get("/actions").uri().getPath()).isEqualTo(ROOT + "/actions");
     }
 
     @Test
@@ -48,7 +49,7 @@ class IssuerSignInIT extends LedgerServer {
 
         assertThat(page.statusCode()).isEqualTo(403);
         assertThat(page.body()).contains("neither the scope ops nor ops:read");
-        assertThat(browser.get("/ledger").uri().getPath()).isEqualTo("/sign-in");
+        assertThat(browser.get("/ledger").uri().getPath()).isEqualTo(ROOT + "/sign-in");
     }
 
     @Test
@@ -56,7 +57,7 @@ class IssuerSignInIT extends LedgerServer {
         HttpResponse<String> page = browser.get("/login/oauth2/code/example?code=stolen&state=guessed");
 
         assertThat(page.statusCode()).isEqualTo(401);
-        assertThat(browser.get("/ledger").uri().getPath()).isEqualTo("/sign-in");
+        assertThat(browser.get("/ledger").uri().getPath()).isEqualTo(ROOT + "/sign-in");
     }
 
     private Matcher link(String page) throws Exception {

@@ -41,6 +41,8 @@ class LedgerAccessibilityIT extends LedgerServer {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "/",
+                "/orders/" + StubLedger.ORDER,
                 "/ledger",
                 "/ledger/account?merchantId=acme&accountId=%3Da%2Fb%3D1",
                 "/ledger/account?merchantId=%7E&accountId=SUSPENSE-EUR",
@@ -55,6 +57,6 @@ class LedgerAccessibilityIT extends LedgerServer {
     }
 
     private String address(String path) {
-        return "http://127.0.0.1:" + port + path;
+        return "http://127.0.0.1:" + port + ROOT + path;
     }
 }

@@ -8,6 +8,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ledger as a browser without a script gets it. */
 class LedgerPagesIT extends LedgerServer {
@@ -19,7 +21,8 @@ class LedgerPagesIT extends LedgerServer {
 
     @BeforeEach
     void sign_in() throws Exception {
-        browser = new PageClient(port);
+        LEDGER.posts.clear();
+        browser = new PageClient(port, ROOT);
         browser.signIn(TestTokens.operatorToken("ops"));
     }
 
@@ -84,5 +87,22 @@ class LedgerPagesIT extends LedgerServer {
         assertThat(browser.get("/ledger/account?merchantId=acme&accountId=other")
                         .statusCode())
                 .isEqualTo(404);
+    }
+
+    @Test
+    void the_transfers_of_an_order_are_in_the_order_in_which_they_happened() throws Exception {
+        assertThat(browser.get("/orders/" + StubLedger.ORDER).body())
+                .containsSubsequence("<td>Hold", "<td>Capture", "<td>Refund");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/work-orders", "/ledger", SUSPENSE, "/webhooks", "/feed", "/system", "/differences"})
+    void every_link_and_form_has_the_context_path_once(String path) throws Exception {
+        HttpResponse<String> page = browser.get(path);
+
+        assertThat(page.statusCode()).isEqualTo(200);
+        assertThat(page.body())
+                .doesNotContainPattern("(href|src|action|hx-get)=\"(?!#|/pay/)")
+                .doesNotContain("/pay/pay/");
     }
 }

@@ -1,18 +1,26 @@
 package dev.paysaga.console.pages;
 
+import dev.paysaga.console.store.OrderIndex;
+import dev.paysaga.console.store.SeenOrder;
 import dev.paysaga.testkit.TestServers;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** A console with a real database and broker, a stubs of account- and notification-service, and an issuer at which people sign in. */
+/** A console under a context path, with a real database and broker, stubs of account- and notification-service, and an issuer. */
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = "paysaga.reconciliation.poll=1d")
 abstract class LedgerServer {
 
+    static final String ROOT = "/pay";
     static final StubLedger LEDGER;
     static final StubWebhooks WEBHOOKS;
     static final TestIssuer ISSUER;
@@ -33,6 +41,7 @@ abstract class LedgerServer {
     @DynamicPropertySource
     static void servers(DynamicPropertyRegistry registry) {
         TestServers.properties("ledger-pages").forEach((name, value) -> registry.add(name, () -> value));
+        registry.add("server.servlet.context-path", () -> ROOT);
         registry.add("paysaga.reconciliation.services.account", LEDGER::address);
         registry.add("paysaga.reconciliation.services.notification", WEBHOOKS::address);
         registry.add("paysaga.reconciliation.token-file", () -> "there-is-none");
@@ -42,5 +51,18 @@ abstract class LedgerServer {
         registry.add(client + "client-name", () -> "Example <issuer>");
         registry.add(client + "scope", () -> "openid");
         registry.add("spring.security.oauth2.client.provider.example.issuer-uri", ISSUER::address);
+    }
+
+    @BeforeEach
+    void index_the_order(@Autowired OrderIndex orders) {
+        orders.merge(List.of(new SeenOrder(
+                UUID.fromString(StubLedger.ORDER),
+                "acme",
+                "K-1",
+                "alice",
+                "EUR",
+                700L,
+                "OrderConfirmed",
+                Instant.now())));
     }
 }

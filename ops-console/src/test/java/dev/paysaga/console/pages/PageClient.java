@@ -2,6 +2,7 @@ package dev.paysaga.console.pages;
 
 import java.io.IOException;
 import java.net.CookieManager;
+import java.net.CookieStore;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -16,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.web.util.HtmlUtils;
 
 /** A browser without a script: keeps cookies, and sends the forms that pages hold. */
 final class PageClient implements AutoCloseable {
@@ -26,17 +28,31 @@ final class PageClient implements AutoCloseable {
 
     private final HttpClient http;
     private final String address;
+    private final String root;
+    private final CookieManager cookies = new CookieManager();
 
     PageClient(int port) {
+        this(port, "");
+    }
+
+    /** @param root the context path */
+    PageClient(int port, String root) {
+        this.root = root;
         this.address = "http://127.0.0.1:" + port;
         this.http = HttpClient.newBuilder()
-                .cookieHandler(new CookieManager())
+                .cookieHandler(cookies)
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .build();
     }
 
-    HttpResponse<String> get(String path) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create(address + path)).build(), BodyHandlers.ofString());
+    /** @param headers names and values in turn */
+    HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + root + path));
+        return http.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
+    }
+
+    CookieStore cookies() {
+        return cookies.getCookieStore();
     }
 
     HttpResponse<String> signIn(String token) throws IOException, InterruptedException {
@@ -56,7 +72,7 @@ final class PageClient implements AutoCloseable {
                 Stream<Map.Entry<String, String>> hidden = HIDDEN.matcher(form.group(2))
                         .results()
                         .filter(field -> !values.containsKey(field.group(1)))
-                        .map(field -> Map.entry(field.group(1), field.group(2)));
+                        .map(field -> Map.entry(field.group(1), HtmlUtils.htmlUnescape(field.group(2))));
                 return post(
                         attribute(form.group(1), "action"),
                         Stream.concat(hidden, values.entrySet().stream()).toList());
@@ -66,7 +82,7 @@ final class PageClient implements AutoCloseable {
     }
 
     HttpResponse<String> post(String path, Map<String, String> fields) throws IOException, InterruptedException {
-        return post(path, List.copyOf(fields.entrySet()));
+        return post(root + path, List.copyOf(fields.entrySet()));
     }
 
     /** @param fields a name can come several times */

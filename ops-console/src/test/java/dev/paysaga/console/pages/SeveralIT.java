@@ -64,12 +64,22 @@ class SeveralIT extends PagesServer {
         HttpResponse<String> wrong = browser.submit(selection, "value=\"PAY_OUT\"", Map.of("confirm", "6"));
         assertThat(wrong.statusCode()).isEqualTo(400);
         assertThat(wrong.body()).contains("Nothing was done. To confirm, type the sum: 10.00 EUR.");
+
+        String review = browser.submit(selection, "value=\"PAY_OUT\"", Map.of("confirm", "10,00"))
+                .body();
+        assertThat(review).containsSubsequence("6.00 EUR", "~/SUSPENSE-EUR", "~/EXTERNAL-EUR", "4.00 EUR");
+        // Without account-service the payers' accounts are unknown.
+        assertThat(browser.submit(selection, "value=\"RETRY\"", Map.of("confirm", "10"))
+                        .body())
+                .contains("Nothing was done. Could not read the accounts");
         assertThat(jdbc.queryForObject("select count(*) from actions", Long.class))
                 .isZero();
 
         // The console itself has no refunds, so it refuses to pay them out.
-        String ended = ended(browser.submit(selection, "value=\"PAY_OUT\"", Map.of("confirm", "10")));
-        assertThat(ended).contains("0 done", "2 refused").containsPattern("REFUND_SUSPENDED takes WRITE_OFF");
+        String ended = ended(browser.submit(review, "name=\"confirmed\"", Map.of()));
+        assertThat(ended)
+                .contains("0 done", "2 refused", "4.00 EUR from ~/SUSPENSE-EUR to ~/EXTERNAL-EUR")
+                .containsPattern("REFUND_SUSPENDED takes WRITE_OFF");
         assertThat(workOrders.find(first).orElseThrow().isOpen()).isTrue();
     }
 

@@ -8,7 +8,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /**
  * Account-service, as the console sees it. A refund of 6.00 EUR was suspended and then paid out by an operator; another one of 1.00 EUR
@@ -16,15 +20,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class StubLedger {
 
-    private static final String ORDER = "018f0000-0000-7000-8000-00000000000a";
+    static final String ORDER = "018f0000-0000-7000-8000-00000000000a";
 
     /** No work order and no parked event. */
     static final String NOTHING = "{\"workOrders\": [], \"parkedEvents\": [], \"hasMore\": false}";
 
+    /** Work orders that can be read by id, as JSON. */
+    private final Map<String, String> workOrders = new ConcurrentHashMap<>();
+
     private final HttpServer server;
     private volatile String status = "OPEN";
 
-    /** The bodies of the requests to block and unblock. */
+    /** The bodies of the requests that change something. */
     final List<String> posts = new CopyOnWriteArrayList<>();
 
     StubLedger() throws IOException {
@@ -32,7 +39,9 @@ final class StubLedger {
         server.createContext("/", exchange -> {
             if (exchange.getRequestMethod().equals("POST")) {
                 posts.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                status = exchange.getRequestURI().getPath().endsWith("/unblock") ? "OPEN" : "BLOCKED";
+                if (exchange.getRequestURI().getPath().endsWith("block")) {
+                    status = exchange.getRequestURI().getPath().endsWith("/unblock") ? "OPEN" : "BLOCKED";
+                }
             }
             respond(exchange, answer(exchange.getRequestURI()));
         });
@@ -41,6 +50,15 @@ final class StubLedger {
 
     String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
+    }
+
+    /** Adds a work order about money in suspense. A difference was posted from {@code acme/origin}. */
+    String open(String kind, long amount) {
+        String id = UUID.randomUUID().toString();
+        workOrders.put(id, """
+                {"id": "%s", "kind": "%s", "aggregateId": "%s", "merchantId": "acme", "currency": "EUR", "amount": %d,
+                 "detail": "in suspense", "status": "OPEN"}""".formatted(id, kind, ORDER, amount));
+        return id;
     }
 
     private static void respond(HttpExchange exchange, String json) throws IOException {
@@ -69,8 +87,22 @@ final class StubLedger {
                     {"balanced": true, "currencies": [{"currency": "EUR", "debits": 700, "credits": 700, "posted": 0, "held": 0,
                       "differences": 0, "balanced": true, "accounts": {"WALLET": {"debits": 0, "credits": 700, "posted": 700,
                       "held": 0, "differences": 0}}}]}""";
-            default -> NOTHING;
+            case "/v1/statement" -> statement();
+            default -> workOrders.getOrDefault(uri.getPath().replace("/v1/work-orders/", ""), NOTHING);
         };
+    }
+
+    private String statement() {
+        String adjustments = workOrders.keySet().stream()
+                .map(id -> "{\"workOrderId\": \"" + id + "\", \"accountKey\": \"acme/origin\"}")
+                .collect(Collectors.joining(","));
+        return """
+                {"payments": [{"orderId": "%s", "payerAccount": "acme/alice", "merchantAccount": "acme/till"}],
+                 "transfers": [
+                  {"kind": "REFUND", "amount": 100, "currency": "EUR", "createdAt": "2026-01-01T12:00:00Z"},
+                  {"kind": "CAPTURE", "amount": 700, "currency": "EUR", "createdAt": "2026-01-01T11:00:00Z"},
+                  {"kind": "HOLD", "amount": 700, "currency": "EUR", "createdAt": "2026-01-01T11:00:00Z"}],
+                 "adjustments": [%s], "complete": true}""".formatted(ORDER, adjustments);
     }
 
     private String one(String query) {

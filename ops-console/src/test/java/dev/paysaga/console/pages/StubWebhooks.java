@@ -45,6 +45,10 @@ final class StubWebhooks {
                       "url": "https://shop.example/hooks?secret=abc", "disabledBecause": "GONE"}}], "hasMore": false}""";
             case "/v1/webhook-deliveries" ->
                 "{\"deliveries\": [" + delivery(FIRST) + "," + delivery(SECOND) + "], \"hasMore\": false}";
+            case "/v1/statement" -> """
+                    {"notifications": [{"notificationId": "%s", "kind": "OrderPaid", "recordedAt": "2026-01-01T12:00:00Z"},
+                      {"notificationId": "018f0000-0000-7000-8000-0000000000f3", "kind": "OrderRefunded", "refundNo": "R-1",
+                       "recordedAt": "2026-01-01T13:00:00Z"}], "complete": true}""".formatted(FIRST);
             case "/v1/work-orders", "/v1/parked-events" -> StubLedger.NOTHING;
             default ->
                 "{\"delivery\": " + delivery(path.contains(FIRST) ? FIRST : SECOND)

@@ -29,4 +29,11 @@ class TemplatesTest {
         assertThat(INLINE.matcher(Files.readString(template)).results().map(found -> found.group()))
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @MethodSource("templates")
+    void every_address_begins_with_the_context_path(Path template) throws IOException {
+        assertThat(Files.readString(template))
+                .doesNotContainPattern("(href|src|action|hx-get)=\"(?!#|[^\"]*frame\\.(root|resource|csv)\\()");
+    }
 }

@@ -11,9 +11,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -32,6 +35,15 @@ final class TestIssuer {
 
     /** The scopes that the person's access token has. */
     volatile String scope = "ops";
+
+    /** How long the next access tokens are valid. */
+    volatile Duration lifetime = Duration.ofHours(1);
+
+    /** Whether a refresh gets 503. */
+    volatile boolean unavailable;
+
+    /** The refresh tokens that are valid. Each can be used once. */
+    final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
 
     TestIssuer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -73,6 +85,11 @@ final class TestIssuer {
         Map<String, String> asked = requestsByCode.remove(given.getOrDefault("code", ""));
         String client =
                 "Basic " + Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
+        if ("refresh_token".equals(given.get("grant_type"))
+                && client.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            refresh(exchange, given.get("refresh_token"));
+            return;
+        }
         if (asked == null
                 || !client.equals(exchange.getRequestHeaders().getFirst("Authorization"))
                 || !asked.get("redirect_uri").equals(given.get("redirect_uri"))
@@ -82,10 +99,33 @@ final class TestIssuer {
         }
         String identity = TestTokens.tokenWith(
                 Map.of("iss", address(), "aud", CLIENT, "sub", "ada", "nonce", asked.get("nonce"), "iat", now()));
-        String access = TestTokens.tokenWith(Map.of("sub", "ada", "scope", scope));
+        grant(exchange, identity);
+    }
+
+    private void refresh(HttpExchange exchange, String token) throws IOException {
+        if (unavailable) {
+            answer(exchange, 503, "");
+        } else if (refreshTokens.remove(token)) {
+            grant(exchange, "");
+        } else {
+            answer(exchange, 400, "{\"error\": \"invalid_grant\"}");
+        }
+    }
+
+    private void grant(HttpExchange exchange, String identity) throws IOException {
+        String access = TestTokens.tokenWith(Map.of(
+                "sub",
+                "ada",
+                "scope",
+                scope,
+                "exp",
+                java.util.Date.from(Instant.now().plus(lifetime))));
+        String refresh = UUID.randomUUID().toString();
+        refreshTokens.add(refresh);
         answer(exchange, 200, """
-                {"access_token": "%s", "id_token": "%s", "token_type": "Bearer", "expires_in": 3600, "scope": "openid"}
-                """.formatted(access, identity));
+                {"access_token": "%s", "id_token": "%s", "refresh_token": "%s", "token_type": "Bearer", "expires_in": %d,
+                 "scope": "openid"}
+                """.formatted(access, identity, refresh, lifetime.toSeconds()));
     }
 
     private static java.util.Date now() {

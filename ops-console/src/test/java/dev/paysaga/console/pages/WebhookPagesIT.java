@@ -18,7 +18,7 @@ class WebhookPagesIT extends LedgerServer {
 
     @BeforeEach
     void start() {
-        browser = new PageClient(port);
+        browser = new PageClient(port, ROOT);
         WEBHOOKS.posts.clear();
     }
 
@@ -66,5 +66,20 @@ class WebhookPagesIT extends LedgerServer {
                         .containsExactly(
                                 "/v1/webhook-deliveries/" + StubWebhooks.FIRST + "/replay",
                                 "/v1/webhook-deliveries/" + StubWebhooks.SECOND + "/replay"));
+    }
+
+    @Test
+    void an_order_shows_the_state_of_each_delivery_or_that_there_is_none() throws Exception {
+        browser.signIn(TestTokens.operatorToken("ops:read"));
+
+        assertThat(browser.get("/orders/" + StubLedger.ORDER).body())
+                .containsSubsequence(
+                        "OrderPaid",
+                        ROOT + "/webhooks/" + StubWebhooks.FIRST,
+                        "Given up",
+                        "HTTP status 410",
+                        "OrderRefunded",
+                        "No endpoint")
+                .doesNotContain("was told");
     }
 }

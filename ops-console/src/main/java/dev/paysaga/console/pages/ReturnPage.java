@@ -1,0 +1,30 @@
+package dev.paysaga.console.pages;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** The page to which a person returns after a sign-in or a canceled confirmation. */
+final class ReturnPage {
+
+    private ReturnPage() {}
+
+    /** The page itself, the page around a refreshed part, or the page of a form: path and query, without the context path. */
+    static String of(HttpServletRequest request) {
+        String around = request.getHeader("HX-Current-URL");
+        if (around != null) {
+            return SignInPage.ownPage(
+                    around.replaceAll("^https?://[^/]+" + Pattern.quote(request.getContextPath()) + "|#.*", ""));
+        }
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        return SignInPage.ownPage(
+                request.getMethod().equals("POST")
+                        ? Objects.requireNonNullElse(request.getParameter("to"), "/")
+                        : path(request) + query);
+    }
+
+    /** The path of a request, without the context path. */
+    static String path(HttpServletRequest request) {
+        return request.getRequestURI().substring(request.getContextPath().length());
+    }
+}
