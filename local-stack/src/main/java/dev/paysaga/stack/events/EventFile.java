@@ -95,7 +95,14 @@ public final class EventFile {
         if (e instanceof JsonParseException && message.startsWith("Unrecognized token")) {
             return "expected an object in braces. A table (CSV) has to be exported as JSON first";
         }
-        return message;
+        if (message.matches("Unexpected character \\('[]}]'.*(a valid value|to start field name).*")) {
+            return "a value is missing, or there is a comma after the last one";
+        }
+        if (message.contains("(non-standard) comment")) {
+            return "remove the comment";
+        }
+        // Jackson's advice to enable a feature is for programmers.
+        return message.replaceFirst(": enable `.*", "");
     }
 
     /** Finds the encoding by the byte-order mark; without one, by the zero bytes of UTF-16 in the first characters of JSON. */

@@ -89,6 +89,8 @@ class EventFileTest {
                 arguments(
                         FIRST.replace("K-1", "K\\ud800"),
                         "line 1: field outTradeNo: expected a text without unpaired surrogates"),
+                arguments("[" + FIRST + ",]", "line 1: this is not JSON: a value is missing, or there is a comma"),
+                arguments("// orders\n" + FIRST, "line 1: this is not JSON: remove the comment"),
                 arguments("{\"a\":1}\n{\"a\":2}", "line 1: field a is unknown"),
                 arguments("{“merchantId”:\"shop\"}", "line 1: this is not JSON: it has typographic quotation marks"),
                 arguments("\n\n[\"K-1\"]", "line 3: an event is a JSON object"),
