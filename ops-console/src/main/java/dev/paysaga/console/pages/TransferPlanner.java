@@ -9,8 +9,8 @@ import dev.paysaga.console.domain.PlannedTransfer;
 import dev.paysaga.console.domain.WorkOrderActions.Option;
 import dev.paysaga.saga.web.Problem;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -55,7 +55,7 @@ final class TransferPlanner {
                 "v1/statement?orderId=" + id + "&sections=" + section,
                 JsonNode.class,
                 Operator.current().token());
-        return Stream.ofNullable(reply.value())
+        return Optional.ofNullable(reply.value()).stream()
                 .flatMap(statement -> statement.path(section).valueStream())
                 .filter(row -> OrderStatement.text(row, idMember).equals(id.toString()))
                 .map(row -> OrderStatement.text(row, member))
