@@ -3,9 +3,11 @@ package dev.paysaga.saga.inbox.kafka;
 import static dev.paysaga.saga.inbox.Counters.counter;
 import static dev.paysaga.saga.inbox.kafka.Replica.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.saga.inbox.Bumped;
 import dev.paysaga.saga.inbox.Tally;
+import dev.paysaga.saga.recovery.DatabaseReplaced;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
@@ -14,10 +16,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.context.ApplicationListener;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A database comes back from a backup; its consumer groups, which Kafka keeps, do not. */
@@ -109,6 +114,35 @@ final class RestoredDatabaseIT {
             await("the new event", () -> restored.notes(1).contains("d"));
             assertThat(restored.notes(1)).containsExactly("a", "b", "d");
         }
+    }
+
+    @Test
+    void a_restart_of_the_database_counts_as_a_replacement_only_if_the_setting_asks_for_it() {
+        for (boolean afterEveryRestart : List.of(false, true)) {
+            var properties = on(database);
+            properties.put("saga.recovery.after-every-restart", afterEveryRestart);
+            try (var replica = Replica.start(properties)) {
+                var replaced = new AtomicBoolean();
+                replica.context.addApplicationListener(ApplicationListener.<Object>forPayload(
+                        event -> replaced.compareAndSet(false, event instanceof DatabaseReplaced)));
+
+                replica.jdbc.update("update recovery_fence set open_for = 'earlier run', compared_for = 'earlier run'");
+                replica.publish(new Bumped(counter(3), 1, "after " + afterEveryRestart));
+
+                await("the event", () -> replica.notes(3).contains("after " + afterEveryRestart));
+                assertThat(replaced.get()).isEqualTo(afterEveryRestart);
+            }
+        }
+    }
+
+    @Test
+    void a_copy_of_the_database_refuses_writes_before_any_service_has_seen_it() {
+        String write = "select require_recovered(false)";
+
+        assertThat(new JdbcTemplate(database.dataSource()).queryForObject(write, Boolean.class))
+                .isTrue();
+        assertThatThrownBy(() -> new JdbcTemplate(backup.dataSource()).execute(write))
+                .isInstanceOf(DataAccessResourceFailureException.class);
     }
 
     private static double readAgain(Replica replica) {
