@@ -1,6 +1,6 @@
 -- A promoted standby hands out the numbers of lost transactions again, and feed cursors may be past them already. The clock in
 -- microseconds grows faster than transaction numbers, so this distance puts new orders behind every cursor.
-create function move_order_feed_past_lost_orders() returns void language plpgsql as $$
+create function move_order_feed_past_lost_orders() returns void language plpgsql set lock_timeout = '5s' as $$
 declare
     ahead bigint;
 begin

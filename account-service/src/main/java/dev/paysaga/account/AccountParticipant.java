@@ -125,7 +125,7 @@ final class AccountParticipant implements Participant<LockedPayments> {
     }
 
     /** @return null if the event is not about a difference */
-    static @Nullable AdjustmentDecision decideAboutDifference(
+    private static @Nullable AdjustmentDecision decideAboutDifference(
             SpecificRecord event, Payment payment, LockedPayments locked) {
         if (event instanceof PostToSuspense command) {
             return Adjustments.on(

@@ -1,8 +1,12 @@
 package dev.paysaga.account;
 
+import static dev.paysaga.account.domain.PublishedAdjustments.unlimited;
+
 import dev.paysaga.account.domain.Account;
 import dev.paysaga.account.domain.AccountWorkOrder;
+import dev.paysaga.account.domain.AdjustableAccount;
 import dev.paysaga.account.domain.AdjustmentDecision;
+import dev.paysaga.account.domain.Adjustments;
 import dev.paysaga.account.domain.Decision;
 import dev.paysaga.account.domain.Payment;
 import dev.paysaga.account.domain.PaymentAccounts;
@@ -33,11 +37,13 @@ import dev.paysaga.saga.state.Cause;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.avro.specific.SpecificRecordBase;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -157,25 +163,43 @@ final class AccountRecovery implements DecisionRecovery {
         SpecificRecord command = step.history().received().get(step.event().cause());
         if (step.event().body() instanceof WorkOrderOpened opened && PublishedAdjustments.isPosting(opened)) {
             if (locked.workOrder(opened.getWorkOrderId()) == null) {
-                AdjustmentDecision repeated = command == null
-                        ? null
-                        : AccountParticipant.decideAboutDifference(command, locked.payment(orderId(step)), locked);
+                AdjustmentDecision repeated = command == null ? null : repeat(command, locked);
                 locked.record(cause(step), PublishedAdjustments.posting(opened, repeated));
             }
             return true;
         }
         if (step.event().body() instanceof WorkOrderResolved) {
-            ResolveWorkOrder resolution = command instanceof ResolveWorkOrder own
-                    ? own
-                    : decisions(step).resolution().orElseThrow();
-            AdjustmentDecision repeated =
-                    AccountParticipant.decideAboutDifference(resolution, locked.payment(orderId(step)), locked);
+            ResolveWorkOrder resolution = decisions(step).resolution().orElseThrow();
+            AdjustmentDecision repeated = repeat(resolution, locked);
             if (repeated != null) {
                 locked.record(cause(step), PublishedAdjustments.resolution(resolution, command != null, repeated));
                 return true;
             }
         }
         return false;
+    }
+
+    /** @return null if the command is about no difference */
+    private static @Nullable AdjustmentDecision repeat(SpecificRecord command, LockedPayments locked) {
+        AdjustmentDecision decision = null;
+        if (command instanceof PostToSuspense posting) {
+            String account = Adjustments.accountKey(posting, locked.payment(posting.getOrderId()));
+            decision = Adjustments.on(posting, locked.related(posting), unlimited(locked.adjustable(account)));
+        } else if (command instanceof ResolveWorkOrder resolution
+                && locked.workOrder(resolution.getWorkOrderId()) instanceof AccountWorkOrder workOrder
+                && workOrder.kind().isDifference()) {
+            decision = Adjustments.resolve(
+                    resolution,
+                    workOrder,
+                    unlimited(locked.adjustedBy(workOrder.id())),
+                    unlimited(locked.adjustable(resolution.getAccount())));
+        }
+        if (decision == null || !(decision.adjusted() instanceof AdjustableAccount standIn)) {
+            return decision;
+        }
+        AdjustableAccount real =
+                Objects.requireNonNull(locked.adjustable(standIn.account().key()));
+        return PublishedAdjustments.appliedTo(real.account(), decision);
     }
 
     private void report(Step step, LockedPayments locked) {
@@ -229,7 +253,9 @@ final class AccountRecovery implements DecisionRecovery {
 
     private static PublishedDecisions decisions(Step step) {
         return new PublishedDecisions(
-                step.history().decision(step.event()), step.history().received().values());
+                step.history().received().get(step.event().cause()),
+                step.history().decision(step.event()),
+                step.history().received().values());
     }
 
     private static UUID orderId(Step step) {

@@ -130,10 +130,11 @@ class AccountRecoveryIT extends AccountTestBase {
     }
 
     @Test
-    void a_posting_to_suspense_and_its_return_are_restored() {
-        openAccounts("EUR", 1_000);
+    void postings_to_suspense_are_restored_also_if_their_money_is_not_there_yet() {
+        openAccounts("EUR", 1);
         UUID subject = newOrder();
         restore(lose(() -> {
+            accounts.deposit(merchant, "w", "lost", 999, "test");
             for (long amount : List.of(650L, 100L, 5_000L)) {
                 UUID difference = newOrder();
                 receive(PostToSuspense.newBuilder()
@@ -151,8 +152,31 @@ class AccountRecoveryIT extends AccountTestBase {
             }
         }));
 
+        deposit("w", "lost", 999).expectStatus().isCreated();
         assertThat(wallet()).isEqualTo("350/0");
         assertThat(books()).isEqualTo(lostBooks);
+    }
+
+    @Test
+    void a_resolution_is_restored_if_only_its_first_event_was_published() {
+        openAccounts("EUR", 600);
+        UUID order = newOrder();
+        poll(reserved(order, "EUR", 600), new OrderConfirmed(order, merchant));
+        block("w");
+        poll(refund(order, "R", "EUR", 250));
+        dueRefunds.retry(100);
+        dueRefunds.retry(100);
+        LostHistory lost = lose(() -> receive(resolve(openWorkOrders(order).getFirst(), order, "PAY_OUT")))
+                .getFirst();
+
+        restore(List.of(new LostHistory(lost.key(), lost.published().subList(0, 1), lost.received())));
+
+        assertThat(books()).isEqualTo(lostBooks);
+        assertThat(jdbc.sql("select event_type from outbox where aggregate_id = ?")
+                        .param(lost.key())
+                        .query(String.class)
+                        .list())
+                .contains("WorkOrderResolved");
     }
 
     private void play(Random random, List<UUID> orders, int steps) {

@@ -1,6 +1,8 @@
 package dev.paysaga.order;
 
+import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderRejected;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
@@ -14,6 +16,7 @@ import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.recovery.PublishedEvent;
+import dev.paysaga.saga.recovery.RecoveryWorkOrders;
 import dev.paysaga.saga.recovery.StateRecovery;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
@@ -42,12 +45,19 @@ final class OrderRecovery implements StateRecovery {
     private final OrderStore store;
     private final OrderWorkOrders workOrders;
     private final Outbox outbox;
+    private final RecoveryWorkOrders unrecovered;
 
-    OrderRecovery(TransactionOperations transaction, OrderStore store, OrderWorkOrders workOrders, Outbox outbox) {
+    OrderRecovery(
+            TransactionOperations transaction,
+            OrderStore store,
+            OrderWorkOrders workOrders,
+            Outbox outbox,
+            RecoveryWorkOrders unrecovered) {
         this.transaction = transaction;
         this.store = store;
         this.workOrders = workOrders;
         this.outbox = outbox;
+        this.unrecovered = unrecovered;
     }
 
     @Override
@@ -144,11 +154,29 @@ final class OrderRecovery implements StateRecovery {
                     }
                 }
             }
+            reportContradictions(left, now);
         }
         store.save(orders);
         return (int) orders.changes().stream()
                 .filter(change -> !placed.contains(change.before().orderId()))
                 .count();
+    }
+
+    private void reportContradictions(List<PublishedEvent> events, Order order) {
+        for (PublishedEvent event : events) {
+            if (PublishedHistory.contradicts(event.body(), order)) {
+                long amount = event.body() instanceof RefundRequested refund
+                        ? refund.getAmount()
+                        : order.terms().amount();
+                unrecovered.notRecovered(
+                        event.id(),
+                        order.orderId(),
+                        order.merchantId(),
+                        event.body().getSchema().getName() + " for "
+                                + Amounts.format(amount, order.terms().currency()) + " does not fit the "
+                                + order.status() + " order " + order.orderId());
+            }
+        }
     }
 
     private static List<SpecificRecord> bodies(List<PublishedEvent> published) {

@@ -3,6 +3,7 @@ package dev.paysaga.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.order.domain.Outcome;
@@ -96,6 +97,15 @@ class OrderRecoveryIT {
                             .contains(next));
 
             assertThatALateTwinIsCanceled(next, restored);
+
+            var confirmed = new PublishedEvent(
+                    EventIds.next(System.currentTimeMillis()),
+                    canceled,
+                    Instant.now(),
+                    new OrderConfirmed(canceled, merchant));
+            restored.getBean(OrderRecovery.class).recover(Map.of(canceled.toString(), List.of(confirmed)));
+            assertThat(jdbc.queryForObject("select detail from work_orders where kind = 'NOT_RECOVERED'", String.class))
+                    .contains("OrderConfirmed for 6.00 EUR", canceled.toString());
         }
     }
 

@@ -8,11 +8,36 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores operators' decisions about differences, as {@link PublishedDecisions} does for payments. Their events do not name the
- * account, so a decision is restored only if the ordinary reaction still has the published outcome.
+ * account, so a decision is restored by repeating its command on an account that refuses nothing.
  */
 public final class PublishedAdjustments {
 
     private PublishedAdjustments() {}
+
+    /** A stand-in for an account that takes any posting: the money that it had may be restored later, or lost. */
+    public static @Nullable AdjustableAccount unlimited(@Nullable AdjustableAccount real) {
+        if (real == null) {
+            return null;
+        }
+        Account account = real.account();
+        return new AdjustableAccount(
+                Account.open(account.merchantId(), account.accountId(), Account.Kind.MERCHANT, account.currency()),
+                Long.MAX_VALUE);
+    }
+
+    /** A decision about an {@link #unlimited} stand-in, with its transfer applied to the real account. A wallet may be overdrawn. */
+    public static AdjustmentDecision appliedTo(Account real, AdjustmentDecision decision) {
+        if (real.kind() != Account.Kind.WALLET) {
+            return decision;
+        }
+        Transfer transfer = decision.transfers().getFirst();
+        long amount = transfer.amount();
+        Account after = transfer.creditAccount().equals(real.key())
+                ? real.credit(amount)
+                : real.overdraw(amount).capture(amount);
+        return new AdjustmentDecision(
+                AdjustableAccount.of(after), decision.transfers(), decision.workOrders(), decision.events());
+    }
 
     /** Whether this event reports that a difference was posted, or refused. */
     public static boolean isPosting(WorkOrderOpened published) {
@@ -39,7 +64,7 @@ public final class PublishedAdjustments {
                     null));
         }
         if (repeated == null || repeated.transfers().isEmpty()) {
-            throw new ImpossibleTransition("an account that is unknown or refuses the posting", published);
+            throw new ImpossibleTransition("an unknown account", published);
         }
         return repeated;
     }
@@ -53,7 +78,7 @@ public final class PublishedAdjustments {
             ResolveWorkOrder command, boolean complete, AdjustmentDecision repeated) {
         boolean accountUnknown = !complete && ResolutionAction.of(command.getAction()) == ResolutionAction.PAY_OUT;
         if (accountUnknown || repeated.workOrders().stream().anyMatch(AccountWorkOrder::isOpen)) {
-            throw new ImpossibleTransition("an account that is unknown or refuses the posting", command);
+            throw new ImpossibleTransition("an unknown account", command);
         }
         return repeated;
     }

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
@@ -31,10 +32,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Each event is restored by the ordinary reaction, given accounts that lead to the published outcome. Only a hold needs more: it
  * overdraws its wallet if the deposit was lost, so that the remaining money cannot be spent a second time.
  *
+ * @param cause the received event that led to the decision; null for a job or an HTTP request
  * @param together the events that were published for the same cause
  * @param received the order's events that the database has not processed
  */
-public record PublishedDecisions(List<SpecificRecord> together, Collection<SpecificRecord> received) {
+public record PublishedDecisions(
+        @Nullable SpecificRecord cause, List<SpecificRecord> together, Collection<SpecificRecord> received) {
+
+    private static final Set<String> MOVE_MONEY =
+            Set.of(ResolutionAction.RETRY.name(), ResolutionAction.PAY_OUT.name(), ResolutionAction.RETURN.name());
 
     private static final AttemptPolicy LAST_ATTEMPT = new AttemptPolicy(Instant.EPOCH, List.of());
 
@@ -61,6 +67,10 @@ public record PublishedDecisions(List<SpecificRecord> together, Collection<Speci
 
     /** The operator's command that led to these events. One that came over HTTP is in no topic, and is derived from its outcome. */
     public Optional<ResolveWorkOrder> resolution() {
+        if (cause instanceof ResolveWorkOrder command) {
+            // WorkOrderOpened reports that the command was refused.
+            return all(WorkOrderOpened.class, together).findAny().isPresent() ? Optional.empty() : Optional.of(command);
+        }
         return all(WorkOrderResolved.class, together)
                 .findFirst()
                 .map(e -> new ResolveWorkOrder(
@@ -123,6 +133,9 @@ public record PublishedDecisions(List<SpecificRecord> together, Collection<Speci
                         e.getReason().equals(Reasons.ACCOUNT_CLOSED) ? Account.Status.CLOSED : Account.Status.BLOCKED;
                 yield refund(e, e.getRefundNo(), any -> true, payment, open.with(status));
             }
+            case WorkOrderResolved e
+            when workOrder == null && MOVE_MONEY.contains(e.getAction()) ->
+                throw new ImpossibleTransition("an unknown work order", e);
             default -> Decision.of(payment, open);
         };
     }

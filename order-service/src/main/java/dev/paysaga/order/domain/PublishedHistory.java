@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>PAID, REFUNDING, PARTIALLY_REFUNDED, REFUNDED.
  *   <li>An earlier event is not applied yet, or is no longer in its topic.
- *   <li>It contradicts the stored state, which stays. Reconciliation reports the difference.
+ *   <li>It contradicts the stored state, which stays. A work order reports it.
  *   <li>Unless the refund is known, or exceeds what can still be refunded: then the outcome of an earlier refund is not applied yet.
  * </ol>
  */
@@ -73,6 +73,19 @@ public final class PublishedHistory {
             case OrderRefunded e -> refund(e.getRefundNo(), RefundStatus.COMPLETED, null, now);
             case OrderRefundFailed e -> refund(e.getRefundNo(), RefundStatus.FAILED, e.getReason(), now);
             default -> now;
+        };
+    }
+
+    /** Whether this event cannot be true of the order, after all of its published events were applied. */
+    public static boolean contradicts(SpecificRecord published, Order now) {
+        return switch (published) {
+            case OrderConfirmed e -> now.status().isCanceling();
+            case OrderCanceled e -> !now.status().isCanceling();
+            case RefundRequested e ->
+                now.refund(e.getRefundNo())
+                        .filter(refund -> refund.amount() == e.getAmount())
+                        .isEmpty();
+            default -> false;
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.recovery;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,9 @@ public interface ConsumedLog {
 
     /** The first offset whose effects the database lacks, for the partitions of which it has stored one. */
     Map<TopicPartition, Long> positions();
+
+    /** The parked records of these keys. They are before the positions, and a lost redrive may have processed them. */
+    List<ConsumerRecord<byte[], byte[]>> parked(Collection<String> keys);
 
     /** The decodable events of these records, by the id that published events name as their cause. */
     Map<UUID, SpecificRecord> decode(List<ConsumerRecord<byte[], byte[]>> records);

@@ -88,7 +88,8 @@ final class PublishedLog {
                     .values());
             int slices = counts.size() == 1 ? counts.iterator().next().intValue() : 1;
             for (int slice = 0; slice < slices; slice++) {
-                action.accept(lost(reader, slice(published, slice, slices), slice(received, slice, slices), since));
+                action.accept(
+                        lost(reader, slice(published, slice, slices), slice(received, slice, slices), consumed, since));
             }
         }
     }
@@ -103,6 +104,7 @@ final class PublishedLog {
             TopicReader reader,
             Map<TopicPartition, Long> published,
             Map<TopicPartition, Long> received,
+            @Nullable ConsumedLog consumed,
             Instant since) {
         var byKey = new LinkedHashMap<String, Lost>();
         var seen = new HashSet<UUID>();
@@ -115,14 +117,18 @@ final class PublishedLog {
                 }
             }
         });
-        reader.read(byKey.isEmpty() ? Map.of() : received, records -> {
+        Consumer<List<ConsumerRecord<byte[], byte[]>>> collect = records -> {
             for (var record : records) {
                 Lost lost = byKey.get(PublishedRecord.text(record.key()));
                 if (lost != null) {
                     lost.received().add(record);
                 }
             }
-        });
+        };
+        if (consumed != null && !byKey.isEmpty()) {
+            collect.accept(consumed.parked(byKey.keySet()));
+            reader.read(received, collect);
+        }
         // The sort is stable: events of one transaction and topic keep their order.
         byKey.values().forEach(lost -> lost.published().sort(Comparator.comparing(PublishedRecord::at)));
         return List.copyOf(byKey.values());

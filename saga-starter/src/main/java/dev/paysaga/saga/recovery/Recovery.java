@@ -63,6 +63,8 @@ public final class Recovery implements SmartLifecycle {
     private @Nullable LateComparison late;
     private volatile boolean recovering;
     private volatile @Nullable String problem;
+    private volatile @Nullable String missingPermission;
+    private volatile boolean comparisonPending;
 
     private record LateComparison(Instant since, Instant due) {}
 
@@ -119,6 +121,7 @@ public final class Recovery implements SmartLifecycle {
             State state = fence.read();
             Instant since = state.since().isBefore(known.since()) ? state.since() : known.since();
             for (; !state.compared(); state = fence.read()) {
+                comparisonPending = true;
                 if (state.recovering()) {
                     recover(state);
                 } else if (wasReplaced(state)) {
@@ -128,6 +131,7 @@ public final class Recovery implements SmartLifecycle {
                 }
             }
             recovering = false;
+            comparisonPending = false;
             if (!state.server().equals(known.server())) {
                 late = new LateComparison(
                         late == null ? since : late.since(), state.now().plus(LATE_COMPARISON));
@@ -173,8 +177,10 @@ public final class Recovery implements SmartLifecycle {
 
     private boolean lacksEvents(Instant since) {
         try {
+            missingPermission = null;
             return published.isAheadOfDatabase(since);
         } catch (AuthorizationException e) {
+            missingPermission = restoration.needsPublishedEvents() ? e.getMessage() : null;
             log.error(
                     "This service may not read the topics that it writes to ({}). Grant it READ: it needs them after a failover or a restore",
                     e.getMessage());
@@ -231,14 +237,21 @@ public final class Recovery implements SmartLifecycle {
 
     Health health() {
         String failure = problem;
-        return recovering
-                ? Health.down()
-                        .withDetail(
-                                "reason",
-                                "the database was replaced, and recovery "
-                                        + (failure == null ? "is running" : "is waiting: " + failure))
-                        .build()
-                : Health.up().build();
+        String denied = missingPermission;
+        if (recovering) {
+            return down("the database was replaced, and recovery "
+                    + (failure == null ? "is running" : "is waiting: " + failure));
+        }
+        if (comparisonPending && failure != null) {
+            return down("the database was restarted, and events wait for its comparison with Kafka: " + failure);
+        }
+        return denied == null
+                ? Health.up().build()
+                : down("a failover needs READ on the service's own topics; grant it and restart: " + denied);
+    }
+
+    private static Health down(String reason) {
+        return Health.down().withDetail("reason", reason).build();
     }
 
     @Override

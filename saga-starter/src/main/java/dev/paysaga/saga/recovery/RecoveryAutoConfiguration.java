@@ -25,6 +25,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -52,7 +53,7 @@ public final class RecoveryAutoConfiguration {
 
     @Bean
     @DependsOnDatabaseInitialization
-    Recovery recovery(
+    Recovery sagaRecovery(
             ApplicationContext context,
             SagaProperties saga,
             RecoveryProperties properties,
@@ -93,8 +94,9 @@ public final class RecoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-    FilterRegistrationBean<RecoveryFilter> recoveryFilter(Recovery recovery) {
-        var registration = new FilterRegistrationBean<>(new RecoveryFilter(recovery));
+    FilterRegistrationBean<RecoveryFilter> sagaRecoveryFilter(Recovery recovery, Environment environment) {
+        var registration = new FilterRegistrationBean<>(new RecoveryFilter(
+                recovery, environment.getProperty("management.endpoints.web.base-path", "/actuator")));
         registration.setOrder(FilterOrder.RECOVERY);
         return registration;
     }

@@ -12,20 +12,24 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Refuses API requests during a recovery. The {@link Fence} stops writes by itself, but a read could report that something does not
- * exist although it is about to be restored. Probes and pages have no {@code Authorization} header, and pass.
+ * exist although it is about to be restored. The actuator passes, and so do pages, which have no {@code Authorization} header.
  */
 final class RecoveryFilter extends OncePerRequestFilter {
 
     private final Recovery recovery;
+    private final String actuatorPath;
 
-    RecoveryFilter(Recovery recovery) {
+    RecoveryFilter(Recovery recovery, String actuatorPath) {
+        this.actuatorPath = actuatorPath + "/";
         this.recovery = recovery;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        if (recovery.isRecovering() && request.getHeader(HttpHeaders.AUTHORIZATION) != null) {
+        if (recovery.isRecovering()
+                && request.getHeader(HttpHeaders.AUTHORIZATION) != null
+                && !request.getServletPath().startsWith(actuatorPath)) {
             throw Problem.of(
                             HttpStatus.SERVICE_UNAVAILABLE,
                             "unavailable",

@@ -59,7 +59,7 @@ final class CatchUp {
      * @throws RuntimeException if Kafka, the schema registry or the database does not answer
      */
     void toGroupOffsets() {
-        run(processor, CatchUp::groupOffsets);
+        run(processor, TransactionOperations.withoutTransaction(), CatchUp::groupOffsets);
     }
 
     /**
@@ -68,7 +68,7 @@ final class CatchUp {
      * @param transaction may write while the lanes may not
      */
     void toEnds(TransactionOperations transaction) {
-        run(processor.in(transaction), (consumer, known) -> consumer.endOffsets(known.keySet(), TIMEOUT));
+        run(processor.in(transaction), transaction, (consumer, known) -> consumer.endOffsets(known.keySet(), TIMEOUT));
     }
 
     /** The offsets up to which a lane catches up. */
@@ -76,7 +76,7 @@ final class CatchUp {
         Map<TopicPartition, Long> offsets(Consumer<?, ?> ofGroup, Map<TopicPartition, Stored> known);
     }
 
-    private void run(InboxProcessor processing, Target target) {
+    private void run(InboxProcessor processing, TransactionOperations transaction, Target target) {
         var starts = new HashMap<TopicPartition, Long>();
         var ends = new HashMap<TopicPartition, Long>();
         for (LaneProgress lane : lanes) {
@@ -94,6 +94,8 @@ final class CatchUp {
                         + " This is normal after a failover or a restore and, with few events, after a crash",
                 events);
         process(processing, starts, ends);
+        transaction.executeWithoutResult(
+                status -> lanes.forEach(lane -> lane.positions().catchUpEnds(steps(lane, ends))));
         log.info("Caught up with {} events", events);
     }
 
@@ -118,10 +120,6 @@ final class CatchUp {
                     }
                 });
             }
-        }
-        for (LaneProgress lane : lanes) {
-            lane.positions().advance(steps(lane, ends));
-            lane.positions().catchUpEnds();
         }
     }
 

@@ -104,8 +104,13 @@ final class LanePositions {
                 partition.partition()));
     }
 
-    void catchUpEnds() {
-        jdbc.update("update lane_positions set passed = null where lane = ? and passed is not null", lane);
+    /** Stores the ends of a catch-up as positions, unless the database was replaced again and may lack the events before them. */
+    void catchUpEnds(Collection<Step> ends) {
+        var trip = new RoundTrip(jdbc);
+        trip.query(row -> {}, "select require_recovered(true)");
+        store(ends, trip);
+        trip.update("update lane_positions set passed = null where lane = ? and passed is not null", lane);
+        trip.send();
     }
 
     /**

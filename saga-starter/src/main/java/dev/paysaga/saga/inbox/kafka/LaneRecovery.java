@@ -4,7 +4,9 @@ import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.recovery.ConsumedLog;
+import dev.paysaga.wire.CloudEventHeaders;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +26,7 @@ final class LaneRecovery implements ConsumedLog {
     private final Set<String> topics = new HashSet<>();
     private final List<LanePositions> positions = new ArrayList<>();
     private final InboxProcessor processor;
+    private final JdbcOperations jdbc;
     private final @Nullable CatchUp catchUp;
 
     /** @param catchUp null if this replica's consumers are disabled */
@@ -38,6 +41,7 @@ final class LaneRecovery implements ConsumedLog {
             positions.add(new LanePositions(jdbc, LaneContainers.group(properties, lane)));
         });
         this.processor = processor;
+        this.jdbc = jdbc;
         this.catchUp = catchUp;
     }
 
@@ -51,6 +55,22 @@ final class LaneRecovery implements ConsumedLog {
         var next = new HashMap<TopicPartition, Long>();
         positions.forEach(lane -> lane.stored().forEach((partition, stored) -> next.put(partition, stored.next())));
         return next;
+    }
+
+    @Override
+    public List<ConsumerRecord<byte[], byte[]>> parked(Collection<String> keys) {
+        return jdbc.query(
+                """
+                select topic, partition, "offset", convert_to(key, 'UTF8'), payload, convert_to(event_id::text, 'UTF8')
+                from parked_events where closed_at is null and key = any(?)
+                """,
+                (row, number) -> {
+                    var record = new ConsumerRecord<>(
+                            row.getString(1), row.getInt(2), row.getLong(3), row.getBytes(4), row.getBytes(5));
+                    record.headers().add(CloudEventHeaders.ID, row.getBytes(6));
+                    return record;
+                },
+                (Object) keys.toArray(String[]::new));
     }
 
     @Override

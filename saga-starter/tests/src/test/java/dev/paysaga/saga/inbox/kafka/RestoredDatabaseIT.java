@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.saga.inbox.Bumped;
 import dev.paysaga.saga.inbox.Tally;
+import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.saga.recovery.DatabaseReplaced;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
@@ -143,6 +144,20 @@ final class RestoredDatabaseIT {
                 .isTrue();
         assertThatThrownBy(() -> new JdbcTemplate(backup.dataSource()).execute(write))
                 .isInstanceOf(DataAccessResourceFailureException.class);
+    }
+
+    @Test
+    void a_recovery_finds_parked_records_because_their_redrive_may_be_lost() {
+        try (var replica = Replica.start(on(database))) {
+            replica.publishGarbage("k", new byte[] {7});
+            await("the parked record", () -> replica.count("parked_events") == 1);
+
+            ConsumedLog consumed = replica.context.getBean(ConsumedLog.class);
+            assertThat(consumed.parked(List.of("k")))
+                    .singleElement()
+                    .satisfies(parked -> assertThat(parked.value()).containsExactly(7));
+            assertThat(consumed.parked(List.of("other"))).isEmpty();
+        }
     }
 
     private static double readAgain(Replica replica) {
