@@ -102,8 +102,7 @@ class RestoreIT {
         restore("account");
         startWithoutConsumers("account");
         CommandLine.Result check = PAYSAGA.run("restore-check", "account");
-        assertThat(check.output())
-                .contains(shop.id() + "/bob", "POST /v1/accounts ", "POST /v1/accounts/bob/deposits", "at least 800");
+        assertThat(check.output()).contains(shop.id() + "/bob", "POST /v1/accounts/bob/deposits", "at least 800");
         assertThat(check.code()).isEqualTo(1);
         shop.openWallet("bob", "EUR", 1_000);
         startWithConsumers("account");

@@ -98,6 +98,10 @@ public final class RestoreCheck {
                 free.put(
                         text(account, "accountKey"),
                         account.path("posted").asLong() - account.path("held").asLong());
+                // A recovery overdraws wallets whose deposits were lost.
+                if (text(account, "kind").equals("WALLET") && free.getOrDefault(text(account, "accountKey"), 0L) < 0) {
+                    needed.putIfAbsent(text(account, "accountKey"), new Need(text(account, "currency")));
+                }
             }
         });
         var missing = new ArrayList<Missing>();
@@ -115,8 +119,7 @@ public final class RestoreCheck {
             if (least > 0) {
                 missing.add(new Missing(
                         account,
-                        need.orders + " orders have taken " + Amounts.format(need.total, need.currency)
-                                + " that its deposits do not cover",
+                        "orders have taken " + Amounts.format(least, need.currency) + " that its deposits do not cover",
                         "POST /v1/accounts/" + name
                                 + "/deposits {\"depositNo\": \"<as it was>\", \"amount\": <as it was; at least " + least
                                 + " minor units (" + Amounts.format(least, need.currency) + ") in all>}"));
@@ -152,13 +155,18 @@ public final class RestoreCheck {
                 (section, shelf) -> free.put(
                         text(shelf, "merchantId") + "/" + text(shelf, "sku"),
                         shelf.path("onHand").asLong() - shelf.path("reserved").asLong()));
+        free.forEach((product, units) -> {
+            if (units < 0) {
+                needed.putIfAbsent(product, new Need("units"));
+            }
+        });
         var missing = new ArrayList<Missing>();
         needed.forEach((product, need) -> {
             long least = need.total - free.getOrDefault(product, 0L);
             if (least > 0) {
                 missing.add(new Missing(
                         product,
-                        need.orders + " orders have taken " + need.total + " units that its receipts do not cover",
+                        "orders have taken " + least + " units that its receipts do not cover",
                         "POST /v1/stock/" + product.substring(product.indexOf('/') + 1)
                                 + "/receipts {\"receiptNo\": \"<as it was>\", \"quantity\": <as it was; at least "
                                 + least

@@ -64,6 +64,15 @@ class RestoreCheckTest {
     }
 
     @Test
+    void wallets_and_shelves_that_a_recovery_left_negative_are_named() {
+        world.change("account/accounts", account -> account.put("posted", -70).put("held", 0), "m/alice");
+        world.change("inventory/shelves", shelf -> shelf.put("onHand", -2).put("reserved", 0), "tea");
+
+        assertThat(world.missing("account")).singleElement().asString().contains("m/alice", "at least 70 ");
+        assertThat(world.missing("inventory")).singleElement().asString().contains("m/tea", "at least 2 ");
+    }
+
+    @Test
     void an_order_that_only_others_know_is_named() {
         world.remove("order/orders", PAID);
 
