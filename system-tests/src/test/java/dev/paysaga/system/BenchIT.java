@@ -14,7 +14,7 @@ class BenchIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(4);
 
-    private static final CommandLine PAYSAGA = new CommandLine("bench");
+    private static final CommandLine PAYSAGA = new CommandLine("bench").sharingClasses();
 
     @BeforeAll
     static void up() {

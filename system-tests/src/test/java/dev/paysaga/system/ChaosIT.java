@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class ChaosIT {
 
-    private static final CommandLine PAYSAGA = new CommandLine("chaos");
+    private static final CommandLine PAYSAGA = new CommandLine("chaos").sharingClasses();
 
     @Test
     void three_minutes_of_faults_lose_or_double_nothing_and_break_no_answer() {

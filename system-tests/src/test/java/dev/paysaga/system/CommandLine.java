@@ -90,6 +90,20 @@ final class CommandLine {
         return this;
     }
 
+    /** Shares unpacked programs and their class archives with other tests: only the first stack pays for creating them. */
+    CommandLine sharingClasses() {
+        try {
+            Path shared = Files.createDirectories(state.resolveSibling("apps"));
+            Path own = Files.createDirectories(state).resolve("apps");
+            if (Files.notExists(own)) {
+                Files.createSymbolicLink(own, shared);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return this;
+    }
+
     /** Runs the command of the unpacked release instead, with a Java runtime that has no compiler. */
     CommandLine installed() {
         Path java = Path.of(System.getProperty("java.home"));

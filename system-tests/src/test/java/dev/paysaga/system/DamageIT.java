@@ -50,6 +50,7 @@ class DamageIT {
             + " stock_released = true, payment_voided = true";
 
     private static final CommandLine PAYSAGA = new CommandLine("damage")
+            .sharingClasses()
             .with("PAYSAGA_RECONCILIATION_EVERY", "2s")
             .with("PAYSAGA_RECONCILIATION_SETTLING", "1s")
             .with("PAYSAGA_RECONCILIATION_SHARE", "0.5");

@@ -31,7 +31,8 @@ class FailoverIT {
     private static final long PRICE = 600;
 
     /** Orders wait for a failover or for the broker, and must not time out. */
-    private static final CommandLine PAYSAGA = new CommandLine("failover").with("ORDER_DEADLINES_UNCONFIRMED", "10m");
+    private static final CommandLine PAYSAGA =
+            new CommandLine("failover").sharingClasses().with("ORDER_DEADLINES_UNCONFIRMED", "10m");
 
     private final Stack stack = PAYSAGA.stack();
     private final Services services = new Services(stack);

@@ -27,7 +27,8 @@ class RestoreIT {
     private static final Duration SETTLING = Duration.ofMinutes(4);
 
     /** One order waits while the copies are made, and must not time out. */
-    private static final CommandLine PAYSAGA = new CommandLine("restore").with("ORDER_DEADLINES_UNCONFIRMED", "10m");
+    private static final CommandLine PAYSAGA =
+            new CommandLine("restore").sharingClasses().with("ORDER_DEADLINES_UNCONFIRMED", "10m");
 
     private static final List<String> RESTORED = List.of("order", "account", "inventory");
 

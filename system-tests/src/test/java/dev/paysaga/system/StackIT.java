@@ -46,7 +46,7 @@ class StackIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(6);
 
-    private static final CommandLine PAYSAGA = new CommandLine("stack");
+    private static final CommandLine PAYSAGA = new CommandLine("stack").sharingClasses();
 
     @TempDir
     Path folder;

@@ -41,6 +41,7 @@ class WebConsoleIT {
     private static final String CURRENCY = "EUR";
 
     private final CommandLine paysaga = new CommandLine("web-console")
+            .sharingClasses()
             .with("ACCOUNT_REFUNDPAUSES", "100ms,100ms")
             .with("PAYSAGA_RECONCILIATION_EVERY", "2s")
             .with("PAYSAGA_RECONCILIATION_SETTLING", "1s")
