@@ -415,6 +415,7 @@
                         <argLine>${test.jvm}</argLine>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
+                        <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <forkedProcessTimeoutInSeconds>${test.module.limit.seconds}</forkedProcessTimeoutInSeconds>
                         <properties>
                             <configurationParameters>${test.hang.detection}</configurationParameters>
@@ -429,6 +430,7 @@
                         <argLine>${test.jvm}</argLine>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
+                        <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <forkedProcessTimeoutInSeconds>${test.module.limit.seconds}</forkedProcessTimeoutInSeconds>
                         <properties>
                             <configurationParameters>${test.hang.detection}</configurationParameters>
