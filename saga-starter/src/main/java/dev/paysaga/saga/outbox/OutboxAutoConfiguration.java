@@ -16,6 +16,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -38,8 +39,15 @@ public final class OutboxAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    ConfluentWire confluentWire(SagaProperties properties) {
-        return ConfluentWire.of(properties.schemaRegistryUrl());
+    ConfluentWire confluentWire(SagaProperties properties, Environment environment) {
+        try {
+            return ConfluentWire.of(
+                    properties.schemaRegistryUrl(),
+                    SchemaRegistryProperties.of(environment).properties());
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "Check saga.schema-registry-url and saga.schema-registry.properties: " + e.getMessage(), e);
+        }
     }
 
     @Bean

@@ -1,8 +1,5 @@
 package dev.paysaga.wire;
 
-import static io.confluent.kafka.schemaregistry.client.SchemaRegistryClientConfig.HTTP_CONNECT_TIMEOUT_MS;
-import static io.confluent.kafka.schemaregistry.client.SchemaRegistryClientConfig.HTTP_READ_TIMEOUT_MS;
-
 import io.confluent.kafka.schemaregistry.ParsedSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchemaProvider;
@@ -31,10 +28,6 @@ public final class ConfluentWire {
     static final byte MAGIC = 0;
     static final int PREFIX_LENGTH = 1 + Integer.BYTES;
 
-    /** Short, because a waiting call holds up a batch of events, which can be retried. */
-    private static final Map<String, String> TIMEOUTS =
-            Map.of(HTTP_CONNECT_TIMEOUT_MS, "1000", HTTP_READ_TIMEOUT_MS, "5000");
-
     private static final int KNOWN_SCHEMAS_PER_SUBJECT = 1_000;
 
     /**
@@ -58,11 +51,21 @@ public final class ConfluentWire {
      *     a registry in memory that all of one scope share. Nothing is called yet.
      */
     public static ConfluentWire of(String registryUrl) {
+        return of(registryUrl, Map.of());
+    }
+
+    /**
+     * As {@link #of(String)}, with settings of Confluent's client, such as {@code basic.auth.user.info}.
+     *
+     * @throws IllegalArgumentException if the source of credentials is not supported
+     */
+    public static ConfluentWire of(String registryUrl, Map<String, String> properties) {
+        var settings = new RegistrySettings(registryUrl, properties);
         return new ConfluentWire(SchemaRegistryClientFactory.newClient(
-                List.of(registryUrl.split(",")),
+                settings.urls(),
                 KNOWN_SCHEMAS_PER_SUBJECT,
                 List.of(new AvroSchemaProvider()),
-                TIMEOUTS,
+                settings.properties(),
                 Map.of()));
     }
 
@@ -142,7 +145,7 @@ public final class ConfluentWire {
             if (e.getStatus() == 409 || e.getStatus() == 422) {
                 throw new SchemaRefused("the schema registry refuses the schema of " + subject, e);
             }
-            throw new RegistryUnavailable("the schema registry did not register " + subject, e);
+            throw new RegistryUnavailable("the schema registry did not register " + subject + status(e), e);
         } catch (IOException e) {
             throw new RegistryUnavailable("the schema registry cannot be reached to register " + subject, e);
         }
@@ -156,7 +159,7 @@ public final class ConfluentWire {
             if (NO_SUCH_SCHEMA.contains(e.getErrorCode())) {
                 throw new UndecodableEvent("the schema registry knows no schema with id " + schemaId, e);
             }
-            throw new RegistryUnavailable("the schema registry did not answer about schema id " + schemaId, e);
+            throw new RegistryUnavailable("the schema registry did not return schema id " + schemaId + status(e), e);
         } catch (IOException e) {
             if (isAboutTheSchemaItself(e)) {
                 throw new UndecodableEvent("schema id " + schemaId + " is no Avro schema", e);
@@ -167,6 +170,11 @@ public final class ConfluentWire {
             return avro.rawSchema();
         }
         throw new UndecodableEvent("schema id " + schemaId + " is no Avro schema but " + schema.schemaType());
+    }
+
+    private static String status(RestClientException e) {
+        boolean denied = e.getStatus() == 401 || e.getStatus() == 403;
+        return ": HTTP " + e.getStatus() + (denied ? "; check the registry credentials and their permissions" : "");
     }
 
     /** Confluent's client throws a plain IOException with this message only for a schema that it cannot parse. */

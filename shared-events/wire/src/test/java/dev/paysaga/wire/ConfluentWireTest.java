@@ -292,6 +292,48 @@ final class ConfluentWireTest {
         assertThat(ConfluentWire.of("mock://letters").decode(bytes)).isEqualTo(letter(null));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        // login in the URL | property | value | header
+        "shop:p%40s+s@, http.read.timeout.ms, 60000, Basic c2hvcDpwQHMrcw==",
+        "shop:p@s+s@, basic.auth.credentials.source, URL, Basic c2hvcDpwQHMrcw==",
+        "'', basic.auth.user.info, 'shop:p@s+s\n', Basic c2hvcDpwQHMrcw==",
+        "'', bearer.auth.token, abc, Bearer abc",
+    })
+    void a_login_reaches_the_registry(String login, String property, String value, String header) {
+        registry.requires(header);
+        String url = registry.url().replace("://", "://" + login);
+
+        byte[] bytes = ConfluentWire.of(url, Map.of(property, value)).encode("post", letter(null));
+
+        assertThat(ConfluentWire.of(url, Map.of(property, value)).decode(bytes)).isEqualTo(letter(null));
+    }
+
+    @Test
+    void a_refused_login_is_reported_with_its_status() {
+        byte[] bytes = wire.encode("post", letter(null));
+        registry.requires("Bearer abc");
+        ConfluentWire refused = ConfluentWire.of(registry.url());
+
+        assertThatThrownBy(() -> refused.decode(bytes)).hasMessageContainingAll("HTTP 401", "credentials");
+        assertThatThrownBy(() -> refused.encode("post", letter(null)))
+                .hasMessageContainingAll("HTTP 401", "credentials");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"basic.auth.credentials.source, USERINFO", "bearer.auth.credentials.source, OAUTHBEARER"})
+    void an_unsupported_source_of_credentials_is_refused(String property, String value) {
+        assertThatThrownBy(() -> ConfluentWire.of(registry.url(), Map.of(property, value)))
+                .hasMessageContaining(property);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ssl.truststore.location", "schema.registry.ssl.truststore.location"})
+    void the_trust_store_is_loaded_at_once(String property) {
+        assertThatThrownBy(() -> ConfluentWire.of(registry.url(), Map.of(property, "missing.jks")))
+                .hasStackTraceContaining("missing.jks");
+    }
+
     private byte[] bytes(Schema schema, GenericData.Record value) throws IOException {
         var out = new ByteArrayOutputStream();
         out.write(prefix(registry.add(schema.toString())));

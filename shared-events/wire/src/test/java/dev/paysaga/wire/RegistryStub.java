@@ -23,6 +23,7 @@ final class RegistryStub implements AutoCloseable {
     private final Map<Integer, Map<String, String>> schemas = new TreeMap<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile @Nullable Fault fault;
+    private volatile @Nullable String authorization;
 
     record Fault(int status, String body) {}
 
@@ -65,6 +66,10 @@ final class RegistryStub implements AutoCloseable {
         fault = new Fault(status, body);
     }
 
+    void requires(String header) {
+        authorization = header;
+    }
+
     void recovers() {
         fault = null;
     }
@@ -75,7 +80,10 @@ final class RegistryStub implements AutoCloseable {
         calls.add(call);
         byte[] request = exchange.getRequestBody().readAllBytes();
         Fault fault = this.fault;
-        if (fault != null) {
+        if (authorization != null
+                && !authorization.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            answer(exchange, 401, "{\"error_code\":401,\"message\":\"Unauthorized\"}");
+        } else if (fault != null) {
             answer(exchange, fault.status(), fault.body());
         } else if (call.matches("POST /subjects/.+/versions")) {
             int id = add(JSON.readTree(request).get("schema").asText());
