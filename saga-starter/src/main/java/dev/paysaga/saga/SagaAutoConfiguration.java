@@ -1,6 +1,7 @@
 package dev.paysaga.saga;
 
 import dev.paysaga.saga.workorder.WorkOrders;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
@@ -9,6 +10,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Beans that all packages of the starter use. Each package has its own auto-configuration. */
 @AutoConfiguration(after = JdbcTemplateAutoConfiguration.class, before = FlywayAutoConfiguration.class)
@@ -30,5 +32,16 @@ public final class SagaAutoConfiguration {
     @ConditionalOnMissingBean
     WorkOrders workOrders(JdbcOperations jdbc) {
         return new WorkOrders(jdbc);
+    }
+
+    /** The starter and the service's stores share this template, and treat a row that is not returned as missing. */
+    @Bean
+    static SmartInitializingSingleton sagaRowLimitCheck(JdbcOperations jdbc) {
+        return () -> {
+            if (jdbc instanceof JdbcTemplate template && template.getMaxRows() > 0) {
+                throw new IllegalStateException("Remove spring.jdbc.template.max-rows: it silently truncates the state"
+                        + " that events are decided on. Use LIMIT in your own queries instead");
+            }
+        };
     }
 }

@@ -25,6 +25,7 @@ record SagaMigrations(String relayRole) implements FlywayConfigurationCustomizer
         var placeholders = new HashMap<>(flyway.getPlaceholders());
         placeholders.putIfAbsent("relay_role", relayRole);
         flyway.placeholders(placeholders)
+                .callbacks(with(new PublicationPerSchema(), flyway.getCallbacks()))
                 .locations(with(LOCATION, flyway.getLocations()))
                 // A new release of the starter can add version 3 to a database that has version 100.
                 .outOfOrder(true)

@@ -5,6 +5,7 @@ import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.idempotency.IdempotencyProperties;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
 import javax.sql.DataSource;
@@ -17,11 +18,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.util.Assert;
 
 /**
  * Connection pools behind one {@link DataSource}, with the settings {@code spring.datasource} and
@@ -71,7 +75,12 @@ public final class LaneDataSourceAutoConfiguration {
         pool.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
         Binder.get(environment).bind("spring.datasource.hikari", Bindable.ofInstance(pool));
         Duration idle = idleTransactionTimeout(environment);
-        addOption(pool, "-c idle_in_transaction_session_timeout=" + idle.toMillis());
+        if (directUrl(environment).isEmpty()) {
+            addOption(pool, "-c idle_in_transaction_session_timeout=" + idle.toMillis());
+        } else {
+            // A pooler refuses session options, and may use another session for each transaction.
+            pool.getDataSourceProperties().putIfAbsent("prepareThreshold", "0");
+        }
         Properties connection = pool.getDataSourceProperties();
         // Without it the driver would wait without end for a server whose machine is gone. It must be longer than a
         // statement waits for the locks of an idle transaction.
@@ -79,7 +88,32 @@ public final class LaneDataSourceAutoConfiguration {
         connection.putIfAbsent("tcpKeepAlive", "true");
         // The driver's default accepts a standby, such as the former primary after a failover.
         connection.putIfAbsent("targetServerType", "primary");
+        requireUsable(pool, directUrl(environment));
         return pool;
+    }
+
+    /** Empty unless the pools connect through a pooler. */
+    private static String directUrl(Environment environment) {
+        return environment.getProperty("saga.relay.url", "").strip();
+    }
+
+    private static void requireUsable(HikariDataSource pool, String directUrl) {
+        Assert.isTrue(
+                pool.isAutoCommit(),
+                "spring.datasource.hikari.auto-commit must be true: idempotency keys are claimed outside transactions");
+        Assert.isTrue(!pool.isReadOnly(), "spring.datasource.hikari.read-only must be false");
+        Properties driver = Driver.parseURL(pool.getJdbcUrl(), pool.getDataSourceProperties());
+        Assert.isTrue(
+                driver == null || !driver.getProperty("targetServerType", "").matches("(?i).*(secondary|slave)"),
+                "targetServerType of spring.datasource must not select a standby: remove it");
+        if (!directUrl.isEmpty()) {
+            Assert.isTrue(
+                    directUrl.startsWith("jdbc:postgresql:"),
+                    "saga.relay.url must be a JDBC URL, such as jdbc:postgresql://host:5432/database");
+            Assert.isNull(
+                    pool.getSchema(),
+                    "spring.datasource.hikari.schema does not work behind a pooler: set search_path on the role");
+        }
     }
 
     /**
@@ -106,6 +140,34 @@ public final class LaneDataSourceAutoConfiguration {
         if (parts != null && url.contains(OPTIONS + "=")) {
             pool.setJdbcUrl(url + "&" + OPTIONS + "=" + URLEncoder.encode(all, StandardCharsets.UTF_8));
         }
+    }
+
+    /** Checks the database before migrations run. They bypass a pooler, because Flyway changes settings of its session. */
+    @Bean
+    FlywayConfigurationCustomizer databaseRequirements(DataSource dataSource, Environment environment)
+            throws SQLException {
+        HikariDataSource pool = dataSource.unwrap(HikariDataSource.class);
+        return flyway -> {
+            String url = directUrl(environment);
+            if (url.isEmpty()) {
+                DatabaseRequirements.checkDirect(pool);
+                return;
+            }
+            var direct = new DriverManagerDataSource(url, pool.getUsername(), pool.getPassword());
+            var driver = new Properties();
+            driver.putAll(pool.getDataSourceProperties());
+            // The check recognizes a direct connection by this option.
+            driver.setProperty(OPTIONS, "-c idle_in_transaction_session_timeout=0");
+            direct.setConnectionProperties(driver);
+            DatabaseRequirements.checkPooled(pool, direct, idleTransactionTimeout(environment));
+            if (!environment.containsProperty("spring.flyway.url")) {
+                if (environment.containsProperty("spring.flyway.user")) {
+                    direct.setUsername(environment.getProperty("spring.flyway.user"));
+                    direct.setPassword(environment.getProperty("spring.flyway.password"));
+                }
+                flyway.dataSource(direct);
+            }
+        };
     }
 
     @Bean

@@ -242,6 +242,8 @@ final class ChangeStream implements AutoCloseable {
         settings.put("connector.class", OutboxConnector.class.getName());
         settings.put(NAME, UUID.randomUUID().toString());
         settings.put("topic.prefix", "paysaga");
+        // Debezium waits for minutes if another stream in this JVM has MBeans of the same names.
+        settings.put("custom.metric.tags", "stream=" + settings.getProperty(NAME));
         settings.put("database.hostname", database.host());
         settings.put("database.port", database.port());
         settings.put("database.dbname", database.name());

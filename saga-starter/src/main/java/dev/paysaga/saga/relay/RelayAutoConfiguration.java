@@ -58,13 +58,7 @@ public final class RelayAutoConfiguration {
             ObjectProvider<MeterRegistry> meterRegistry) {
         warnOfSettingsWithoutEffect(environment);
         MeterRegistry meters = meterRegistry.getIfAvailable(SimpleMeterRegistry::new);
-        var owner = RelayDatabase.ofService(
-                jdbcDetails.getJdbcUrl(),
-                jdbcDetails.getUsername(),
-                jdbcDetails.getPassword(),
-                Binder.get(environment)
-                        .bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))
-                        .orElse(Map.of()));
+        RelayDatabase owner = owner(properties, jdbcDetails, Binder.get(environment));
         // Migrations grant their rights to this role, so both read the same setting.
         SagaProperties.Relay role = saga.relay();
         RelayDatabase database = owner.as(
@@ -90,6 +84,19 @@ public final class RelayAutoConfiguration {
     @ConditionalOnMissingBean(name = "relayHealthIndicator")
     RelayHealth relayHealthIndicator(OutboxRelay relay, RelayProperties properties) {
         return new RelayHealth(relay, properties);
+    }
+
+    /** The database as the service's pool sees it, but never through a pooler. */
+    private static RelayDatabase owner(RelayProperties properties, JdbcConnectionDetails details, Binder binder) {
+        String direct = Objects.requireNonNullElse(properties.url(), "").strip();
+        var owner = RelayDatabase.ofService(
+                direct.isEmpty() ? details.getJdbcUrl() : direct,
+                details.getUsername(),
+                details.getPassword(),
+                binder.bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))
+                        .orElse(Map.of()));
+        var schema = binder.bind("spring.datasource.hikari.schema", String.class);
+        return schema.isBound() ? owner.in('"' + schema.get().replace("\"", "\"\"") + '"') : owner;
     }
 
     private static void warnOfSettingsWithoutEffect(Environment environment) {

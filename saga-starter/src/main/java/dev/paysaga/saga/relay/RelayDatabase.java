@@ -98,8 +98,9 @@ final class RelayDatabase {
         @Nullable Properties all = Driver.parseURL(url, given);
         if (all == null) {
             // The message must not contain the URL: it may have a password.
-            throw new IllegalArgumentException("spring.datasource.url must be a JDBC URL of PostgreSQL, such as"
-                    + " jdbc:postgresql://host:5432/database: the relay reads PostgreSQL's write-ahead log");
+            throw new IllegalArgumentException(
+                    "spring.datasource.url and saga.relay.url must be JDBC URLs of PostgreSQL, such as"
+                            + " jdbc:postgresql://host:5432/database: the relay reads PostgreSQL's write-ahead log");
         }
         return new RelayDatabase(all);
     }

@@ -7,6 +7,7 @@ import dev.paysaga.saga.inbox.ServiceContexts;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -48,6 +49,21 @@ final class LaneDataSourceAutoConfigurationTest {
                             .isEqualTo("-c idle_in_transaction_session_timeout=20000"
                                     + (parameters.isEmpty() ? "" : " -c lock_timeout=7s"));
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spring.jdbc.template.max-rows=50, spring.jdbc.template.max-rows",
+        "spring.datasource.hikari.auto-commit=false, spring.datasource.hikari.auto-commit",
+        "spring.datasource.hikari.read-only=true, spring.datasource.hikari.read-only",
+        "spring.datasource.url=jdbc:postgresql://127.0.0.1:1/shop?targetServerType=preferSecondary, targetServerType",
+        "saga.relay.url=postgres://127.0.0.1:1/shop, saga.relay.url",
+        "saga.relay.url=jdbc:postgresql://127.0.0.1:1/shop spring.datasource.hikari.schema=a, hikari.schema",
+        "saga.schema-registry.properties.bearer.auth.credentials.source=OAUTHBEARER, saga.schema-registry.properties",
+    })
+    void a_setting_that_cannot_work_is_refused_by_name(String settings, String name) {
+        service.withPropertyValues(settings.split(" "))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining(name));
     }
 
     /** The name of release 0.1.0, in {@code spring.autoconfigure.exclude} of services that have a pool of their own. */

@@ -12,6 +12,8 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -85,5 +87,13 @@ final class RelayAutoConfigurationTest {
                         "spring.datasource.driver-class-name=org.postgresql.Driver")
                 .run(context ->
                         assertThat(context).getFailure().rootCause().hasMessageContaining("spring.datasource.url"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"slot-name, Shop-Outbox", "watermark-interval, 10s", "stream-timeout, 2s"})
+    void a_value_that_cannot_work_is_refused_by_name(String name, String value) {
+        service.withPropertyValues("saga.relay." + name + "=" + value)
+                .run(context ->
+                        assertThat(context).getFailure().rootCause().hasMessageStartingWith("saga.relay." + name));
     }
 }

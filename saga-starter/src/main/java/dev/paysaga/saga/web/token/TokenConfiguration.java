@@ -7,11 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -48,6 +51,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
 @EnableConfigurationProperties(TokenProperties.class)
 final class TokenConfiguration {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TokenConfiguration.class);
+
     /**
      * The id of a merchant is part of business keys such as {@code merchant/account}, and names of the system begin with
      * {@code ~}. So it has neither character.
@@ -75,6 +80,7 @@ final class TokenConfiguration {
             throw new IllegalStateException("Bearer tokens cannot be checked: set spring.security.oauth2.resourceserver"
                     + ".jwt.public-key-location, .jwk-set-uri or .issuer-uri.");
         }
+        warnIfAnyAudienceIsAccepted(environment);
         var refusals = new BearerTokenProblems(problems);
         boolean endpointsApart = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
         return http.securityMatcher(new UnclaimedRequests(chains))
@@ -111,6 +117,21 @@ final class TokenConfiguration {
                                 policy -> policy.policyDirectives("default-src 'none'; frame-ancestors 'none'"))
                         .referrerPolicy(policy -> policy.policy(ReferrerPolicy.NO_REFERRER)))
                 .build();
+    }
+
+    /** RFC 9068, section 4. Only a warning, because an issuer may serve this API alone. */
+    private static void warnIfAnyAudienceIsAccepted(Environment environment) {
+        String jwt = "spring.security.oauth2.resourceserver.jwt.";
+        boolean hasIssuer =
+                environment.containsProperty(jwt + "issuer-uri") || environment.containsProperty(jwt + "jwk-set-uri");
+        if (hasIssuer
+                && Binder.get(environment)
+                                .bind(jwt + "audiences", String[].class)
+                                .orElseGet(() -> new String[0])
+                                .length
+                        == 0) {
+            LOG.warn("Set {}audiences: without it, the issuer's tokens for other APIs are accepted", jwt);
+        }
     }
 
     /** Matches the path within the service: Spring Security's own patterns would have to name the servlet path. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.testkit.TestTokens;
 import java.net.http.HttpRequest;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -35,6 +36,29 @@ final class SecurityChainsIT {
         try (var door = new WebService(WithoutTokens.class)) {
             assertThat(status(door, door.request("/v1/things"))).isEqualTo(200);
         }
+    }
+
+    @Test
+    void production_settings_check_the_audience_and_honor_forwarded_headers() throws Exception {
+        try (var door = new WebService(
+                WithPages.class,
+                "spring.security.oauth2.resourceserver.jwt.audiences=paysaga",
+                "server.forward-headers-strategy=native")) {
+            assertThat(status(door, withAudience(door, "paysaga"))).isEqualTo(200);
+            assertThat(status(door, withAudience(door, "another-api"))).isEqualTo(401);
+            assertThat(status(door, withToken(door))).isEqualTo(401);
+
+            var metadata = door.send(
+                    door.request("/.well-known/oauth-protected-resource").header("X-Forwarded-Proto", "https"));
+            assertThat(metadata.body()).contains("https://127.0.0.1");
+            assertThat(metadata.headers().firstValue("Strict-Transport-Security"))
+                    .isPresent();
+        }
+    }
+
+    private static HttpRequest.Builder withAudience(WebService door, String audience) {
+        return door.request("/v1/things")
+                .header("Authorization", "Bearer " + TestTokens.tokenWith(Map.of("aud", audience)));
     }
 
     private static HttpRequest.Builder withToken(WebService door) {
