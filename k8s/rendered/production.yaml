@@ -59,15 +59,17 @@ apiVersion: v1
 data:
   SAGA_REPLICATION_FACTOR: "3"
   SAGA_SCHEMA_REGISTRY_URL: https://registry.example.com/apis/ccompat/v7
+  SERVER_FORWARD_HEADERS_STRATEGY: native
   SPRING_CONFIG_IMPORT: configtree:/run/secrets/paysaga/
   SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka.example.com:9093
   SPRING_KAFKA_PROPERTIES_SASL_MECHANISM: SCRAM-SHA-512
   SPRING_KAFKA_SECURITY_PROTOCOL: SASL_SSL
+  SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES: paysaga
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_ISSUER_URI: https://login.example.com
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWK_SET_URI: https://login.example.com/.well-known/jwks.json
 kind: ConfigMap
 metadata:
-  name: paysaga-k8525tff9g
+  name: paysaga-kh9kmd2895
   namespace: paysaga
 ---
 apiVersion: v1
@@ -300,13 +302,19 @@ spec:
             secretKeyRef:
               key: account
               name: kafka-credentials
+        - name: SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO
+          valueFrom:
+            secretKeyRef:
+              key: user-info
+              name: registry-credentials
+              optional: true
         - name: SPRING_DATASOURCE_USERNAME
           value: account_app
         - name: SAGA_RELAY_USERNAME
           value: account_relay
         envFrom:
         - configMapRef:
-            name: paysaga-k8525tff9g
+            name: paysaga-kh9kmd2895
         image: paysaga/account:0.3.0
         lifecycle:
           preStop:
@@ -430,6 +438,12 @@ spec:
             secretKeyRef:
               key: console
               name: kafka-credentials
+        - name: SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO
+          valueFrom:
+            secretKeyRef:
+              key: user-info
+              name: registry-credentials
+              optional: true
         - name: SPRING_DATASOURCE_USERNAME
           value: console_app
         - name: SAGA_RELAY_USERNAME
@@ -452,7 +466,7 @@ spec:
           value: http://notification-replicas:9080/
         envFrom:
         - configMapRef:
-            name: paysaga-k8525tff9g
+            name: paysaga-kh9kmd2895
         image: paysaga/console:0.3.0
         lifecycle:
           preStop:
@@ -597,13 +611,19 @@ spec:
             secretKeyRef:
               key: inventory
               name: kafka-credentials
+        - name: SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO
+          valueFrom:
+            secretKeyRef:
+              key: user-info
+              name: registry-credentials
+              optional: true
         - name: SPRING_DATASOURCE_USERNAME
           value: inventory_app
         - name: SAGA_RELAY_USERNAME
           value: inventory_relay
         envFrom:
         - configMapRef:
-            name: paysaga-k8525tff9g
+            name: paysaga-kh9kmd2895
         image: paysaga/inventory:0.3.0
         lifecycle:
           preStop:
@@ -741,6 +761,12 @@ spec:
             secretKeyRef:
               key: notification
               name: kafka-credentials
+        - name: SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO
+          valueFrom:
+            secretKeyRef:
+              key: user-info
+              name: registry-credentials
+              optional: true
         - name: SPRING_DATASOURCE_USERNAME
           value: notification_app
         - name: SAGA_RELAY_USERNAME
@@ -749,7 +775,7 @@ spec:
           value: /run/secrets/paysaga/webhook-keys
         envFrom:
         - configMapRef:
-            name: paysaga-k8525tff9g
+            name: paysaga-kh9kmd2895
         image: paysaga/notification:0.3.0
         lifecycle:
           preStop:
@@ -892,13 +918,19 @@ spec:
             secretKeyRef:
               key: order
               name: kafka-credentials
+        - name: SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO
+          valueFrom:
+            secretKeyRef:
+              key: user-info
+              name: registry-credentials
+              optional: true
         - name: SPRING_DATASOURCE_USERNAME
           value: order_app
         - name: SAGA_RELAY_USERNAME
           value: order_relay
         envFrom:
         - configMapRef:
-            name: paysaga-k8525tff9g
+            name: paysaga-kh9kmd2895
         image: paysaga/order:0.3.0
         lifecycle:
           preStop:
@@ -1242,6 +1274,29 @@ spec:
   podSelector: {}
   policyTypes:
   - Ingress
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: mail-out
+  namespace: paysaga
+spec:
+  egress:
+  - ports:
+    - port: 25
+      protocol: TCP
+    - port: 465
+      protocol: TCP
+    - port: 587
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 192.0.2.192/26
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: notification
+  policyTypes:
   - Egress
 ---
 apiVersion: networking.k8s.io/v1

@@ -8,6 +8,13 @@ spec:
     spec:
       containers:
         - name: service
+          env:
+            - name: SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO
+              valueFrom:
+                secretKeyRef:
+                  name: registry-credentials
+                  key: user-info
+                  optional: true
           resources:
             requests:
               cpu: "1"

@@ -16,3 +16,20 @@ spec:
       ports: [{ protocol: TCP, port: 9093 }]
     - to: [{ ipBlock: { cidr: 192.0.2.128/26 } }] # schema registry, issuer of tokens
       ports: [{ protocol: TCP, port: 443 }]
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: mail-out
+  namespace: paysaga
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: notification
+  policyTypes: [Egress]
+  egress:
+    - to: [{ ipBlock: { cidr: 192.0.2.192/26 } }] # the server of spring.mail.host
+      ports:
+        - { protocol: TCP, port: 25 }
+        - { protocol: TCP, port: 465 }
+        - { protocol: TCP, port: 587 }

@@ -14,3 +14,7 @@ data:
   # Tokens are checked with the keys of your issuer.
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_ISSUER_URI: https://login.example.com
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWK_SET_URI: https://login.example.com/.well-known/jwks.json
+  # Tokens that the issuer made for other APIs are refused.
+  SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES: paysaga
+  # The gateway terminates TLS and sets X-Forwarded-Proto.
+  SERVER_FORWARD_HEADERS_STRATEGY: native

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -162,6 +163,19 @@ final class ManifestsTest {
         for (String overlay : List.of("local", "production")) {
             assertThat(rendered(overlay)).noneMatch(object -> kind(object).equals("Secret"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ConfigMap, JWT_AUDIENCES=paysaga",
+        "ConfigMap, SERVER_FORWARD_HEADERS_STRATEGY=native",
+        "Deployment, SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO",
+        "NetworkPolicy, port=587"
+    })
+    void production_has_the_settings_of_the_checklist(String kind, String setting) throws IOException {
+        assertThat(rendered("production"))
+                .filteredOn(object -> kind(object).equals(kind))
+                .anyMatch(object -> object.toString().contains(setting));
     }
 
     /** Some clusters have their DNS outside kube-system. */
