@@ -2,6 +2,7 @@ package dev.paysaga.order.domain;
 
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.WebhookAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,14 +56,19 @@ public record Terms(
         return new OrderNumber(merchantId, outTradeNo);
     }
 
-    /** Whether both have the same content; the order of the lines does not matter. */
+    /**
+     * Whether both have the same content; the order of the lines does not matter. Nor does a notifyUrl of this order that is refused
+     * today: older releases accepted it, and a client has to change it in order to retry.
+     */
     boolean sameAs(Terms other) {
         return amount == other.amount
                 && merchantId.equals(other.merchantId)
                 && outTradeNo.equals(other.outTradeNo)
                 && payerAccountId.equals(other.payerAccountId)
                 && currency.equals(other.currency)
-                && Objects.equals(notifyUrl, other.notifyUrl)
+                && (Objects.equals(notifyUrl, other.notifyUrl)
+                        || (notifyUrl != null
+                                && WebhookAddress.refusal(notifyUrl, false).isPresent()))
                 && new HashSet<>(lines).equals(new HashSet<>(other.lines));
     }
 
