@@ -39,6 +39,22 @@ public record DecisionForm(String action, String note, String amount, String acc
                 option.action(), "", amount, aboutAccount ? difference.subject() : "", difference.currency());
     }
 
+    /** Why posting this amount may be a mistake; empty if nothing is known against it. */
+    static String warning(RecordedDifference difference, String amount) {
+        String offBy = difference.offBy();
+        String mismatch = offBy.isEmpty() || offBy.equals(amount)
+                ? ""
+                : amount + " does not match the difference of " + offBy + ". ";
+        String ofRule = switch (difference.rule()) {
+            case "balance-differs-from-ledger", "held-differs-from-ledger", "rollup-differs-from-ledger" ->
+                "A stored total is wrong here. A posting moves real money and does not remove this difference.";
+            case "wallet-overdrawn" ->
+                "If a deposit was lost, send it again instead. A posting would credit the wallet a second time.";
+            default -> "";
+        };
+        return (mismatch + ofRule).strip();
+    }
+
     /** Why the form is refused; null if it is valid. */
     @Nullable
     String refusal(WorkOrderItem order, Option option) {

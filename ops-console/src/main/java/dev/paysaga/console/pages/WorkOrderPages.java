@@ -333,9 +333,8 @@ public class WorkOrderPages {
         String amount = form.formatted(order);
         String warning = differences
                 .find(order.id())
-                .map(RecordedDifference::offBy)
-                .filter(offBy -> !offBy.isEmpty() && !offBy.equals(amount))
-                .map(offBy -> amount + " does not match the difference of " + offBy + ".")
+                .map(difference -> DecisionForm.warning(difference, amount))
+                .filter(text -> !text.isEmpty())
                 .orElse(null);
         Map<String, List<String>> fields = Map.of(
                 "key", List.of(UUID.randomUUID().toString()),

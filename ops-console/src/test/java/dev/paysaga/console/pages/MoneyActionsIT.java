@@ -52,6 +52,7 @@ class MoneyActionsIT extends LedgerServer {
         assertThat(actions()).isEmpty();
         assertThat(review)
                 .containsSubsequence("6.50 EUR", "m/w", "~/SUSPENSE-EUR")
+                .contains("A posting moves real money")
                 .doesNotContain("does not match");
 
         browser.submit(review, CONFIRM, Map.of());
