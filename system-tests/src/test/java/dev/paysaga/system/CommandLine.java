@@ -42,6 +42,7 @@ final class CommandLine {
 
     private final Path state;
     private final Map<String, String> environment = new HashMap<>();
+    private Path home = Repository.ROOT;
     private Path program = Repository.ROOT.resolve("paysaga");
 
     /** @param name of the folder under {@code target} that keeps data and logs; emptied before use */
@@ -66,15 +67,16 @@ final class CommandLine {
         }
     }
 
-    private CommandLine(CommandLine same, Path program) {
+    private CommandLine(CommandLine same, Path home) {
         this.state = same.state;
-        this.program = program;
+        this.home = home;
+        this.program = home.resolve("paysaga");
         environment.putAll(same.environment);
     }
 
     /** The command of an earlier release, with the same ports and folder. */
     CommandLine of(Release release) throws IOException {
-        return new CommandLine(this, release.program());
+        return new CommandLine(this, release.checkout());
     }
 
     /**
@@ -214,7 +216,7 @@ final class CommandLine {
     /** The same stack, for direct calls. */
     Stack stack() {
         return new Stack(
-                new Layout(Repository.ROOT, state),
+                new Layout(home, state),
                 Ports.from(environment),
                 new PrintStream(System.out, true, StandardCharsets.UTF_8));
     }

@@ -17,12 +17,10 @@ record Release(String version, String commit) {
                 new Release("0.2.0", "11f8022af048d2f99e837726ec6cb738f5beedc1"));
     }
 
-    /** The release's {@code paysaga} script, ready to run. */
-    Path program() throws IOException {
+    /** The release's sources and jars. */
+    Path checkout() throws IOException {
         String prebuilt = System.getProperty("paysaga.releases");
-        return prebuilt == null
-                ? build()
-                : Repository.ROOT.resolve(prebuilt).resolve(version).resolve("paysaga");
+        return prebuilt == null ? build() : Repository.ROOT.resolve(prebuilt).resolve(version);
     }
 
     private Path build() throws IOException {
@@ -31,10 +29,9 @@ record Release(String version, String commit) {
         String archive = checkout + ".tar";
         run("git", "archive", "--output", archive, commit);
         run("tar", "-xf", archive, "-C", checkout.toString());
-        Path program = checkout.resolve("paysaga");
         // The script builds only once, because the extracted files have the time of the commit.
-        run(program.toString(), "--help");
-        return program;
+        run(checkout.resolve("paysaga").toString(), "--help");
+        return checkout;
     }
 
     private void run(String program, String... arguments) {

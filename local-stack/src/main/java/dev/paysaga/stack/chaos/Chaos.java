@@ -196,6 +196,13 @@ public final class Chaos {
      * @throws StackFailure if the system cannot be checked afterwards
      */
     public ChaosResult inTurn(int rate, String fault, List<String> victims, Consumer<String> step) {
+        return inGroups(rate, fault, victims.stream().map(List::of).toList(), group -> group.forEach(step));
+    }
+
+    /** As {@link #inTurn}, with several processes in each step. */
+    public ChaosResult inGroups(int rate, String fault, List<List<String>> groups, Consumer<List<String>> step) {
+        List<String> victims =
+                groups.stream().map(group -> String.join(" + ", group)).toList();
         String setting = "%s %s in turn, %d clients/s".formatted(String.join(", ", victims), fault, rate);
         out.println(setting);
         long seed = ThreadLocalRandom.current().nextLong(1_000_000);
@@ -211,11 +218,11 @@ public final class Chaos {
                         try {
                             Await.until(
                                     "clients are served", FIRST_CLIENTS_SECONDS, () -> clients.served() > 5L * rate);
-                            for (String victim : victims) {
-                                supervisor.holdDown(victim);
-                                step.accept(victim);
-                                supervisor.release(victim);
-                                log.add(victim + " was " + fault);
+                            for (List<String> group : groups) {
+                                group.forEach(supervisor::holdDown);
+                                step.accept(group);
+                                group.forEach(supervisor::release);
+                                group.forEach(victim -> log.add(victim + " was " + fault));
                             }
                         } finally {
                             over.set(true);
