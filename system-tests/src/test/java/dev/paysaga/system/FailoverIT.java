@@ -71,11 +71,14 @@ class FailoverIT {
         stack.kill("order-db");
 
         CompletableFuture<Void> failover = CompletableFuture.runAsync(() -> succeeds("failover", "order-db"));
+        // A merchant that gets 404 for a paid order may place it again under another number.
+        CompletableFuture<Answer> read = CompletableFuture.supplyAsync(() -> shop.order(ids.getFirst()));
         List<String> retried =
                 numbers.stream().map(number -> place(number, "alice", "tea")).toList();
         failover.join();
 
         assertThat(retried).isEqualTo(ids);
+        assertThat(read.join()).matches(Answer::ok);
         ids.forEach(id -> awaitStatus(id, "PAID"));
         awaitPosted("shop", 3 * PRICE);
     }

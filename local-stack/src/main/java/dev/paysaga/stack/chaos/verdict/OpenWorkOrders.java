@@ -13,7 +13,7 @@ record OpenWorkOrders(List<WorkOrder> all) {
 
     /** Kinds that report a problem with the order as a whole. A suspended refund is routine, and explains no difference. */
     private static final Set<String> ABOUT_AN_ORDER =
-            Set.of("MISSING_AFTER_RECOVERY", "DUPLICATE_ORDER", "EVENT_PARKED", "SAGA_STUCK");
+            Set.of("MISSING_AFTER_RECOVERY", "NOT_RECOVERED", "DUPLICATE_ORDER", "EVENT_PARKED", "SAGA_STUCK");
 
     record WorkOrder(String kind, String aggregateId, String detail) {
 
