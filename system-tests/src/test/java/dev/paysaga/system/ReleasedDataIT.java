@@ -225,9 +225,11 @@ class ReleasedDataIT {
         assertThat(json(get(service, "/v1/parked-events", operator())).path("parkedEvents"))
                 .isNotEmpty()
                 .hasSize(rows(service, "parked_events"));
-        assertThat(json(get(service, "/v1/work-orders", operator())).path("workOrders"))
-                .isNotEmpty()
-                .hasSize(rows(service, "work_orders"));
+        // Services add work orders of their own, because the recorded reservations and holds are overdue.
+        assertThat(json(get(service, "/v1/work-orders", operator()))
+                        .path("workOrders")
+                        .findValuesAsString("id"))
+                .containsAll(released.get(service).table("work_orders").column("id"));
     }
 
     @Test
