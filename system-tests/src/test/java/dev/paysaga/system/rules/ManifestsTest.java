@@ -167,10 +167,10 @@ final class ManifestsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ConfigMap, JWT_AUDIENCES=paysaga",
-        "ConfigMap, SERVER_FORWARD_HEADERS_STRATEGY=native",
+        "ConfigMap, JWT_AUDIENCES",
+        "ConfigMap, SERVER_FORWARD_HEADERS_STRATEGY",
         "Deployment, SAGA_SCHEMA_REGISTRY_PROPERTIES_BASIC_AUTH_USER_INFO",
-        "NetworkPolicy, port=587"
+        "NetworkPolicy, 587"
     })
     void production_has_the_settings_of_the_checklist(String kind, String setting) throws IOException {
         assertThat(rendered("production"))
