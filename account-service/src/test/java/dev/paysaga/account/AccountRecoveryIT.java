@@ -1,6 +1,7 @@
 package dev.paysaga.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.Account;
 import dev.paysaga.account.domain.Adjustments;
@@ -14,6 +15,7 @@ import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.recovery.LostHistory;
 import dev.paysaga.saga.recovery.PublishedEvent;
+import dev.paysaga.saga.recovery.Recovery;
 import dev.paysaga.wire.ConfluentWire;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.dao.DataAccessResourceFailureException;
 
 /** The lost part of a history runs in a transaction that is rolled back. Only its events remain, as in Kafka after a failover. */
 class AccountRecoveryIT extends AccountTestBase {
@@ -177,6 +180,28 @@ class AccountRecoveryIT extends AccountTestBase {
                         .query(String.class)
                         .list())
                 .contains("WorkOrderResolved");
+    }
+
+    @Test
+    void before_the_service_has_noticed_a_new_server_it_neither_writes_nor_reports_404(@Autowired Recovery watch) {
+        openAccounts("EUR", 1);
+        watch.stop();
+        try {
+            // The lock keeps a check that is still running from opening the fence.
+            synchronized (watch) {
+                jdbc.sql("update recovery_fence set open_for = 'the old server'")
+                        .update();
+
+                get(token, "/v1/accounts/lost").expectStatus().isEqualTo(503);
+                deposit("w", "D2", 1).expectStatus().isEqualTo(503);
+                assertThatThrownBy(() -> poll(reserved(newOrder(), "EUR", 1)))
+                        .isInstanceOf(DataAccessResourceFailureException.class);
+            }
+        } finally {
+            jdbc.sql("update recovery_fence set open_for = database_run()").update();
+            watch.start();
+        }
+        get(token, "/v1/accounts/lost").expectStatus().isNotFound();
     }
 
     private void play(Random random, List<UUID> orders, int steps) {

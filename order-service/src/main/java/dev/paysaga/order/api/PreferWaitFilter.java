@@ -106,7 +106,12 @@ final class PreferWaitFilter extends OncePerRequestFilter {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return queries.find(orderId).orElseThrow();
+        return queries.find(orderId)
+                .orElseThrow(() -> Problem.of(
+                                HttpStatus.SERVICE_UNAVAILABLE,
+                                "unavailable",
+                                "The database failed over while this request waited. Retry with the same Idempotency-Key.")
+                        .withHeader(HttpHeaders.RETRY_AFTER, "1"));
     }
 
     private void answer(OrderView order, HttpServletResponse response) throws IOException {

@@ -6,6 +6,7 @@ import dev.paysaga.saga.datasource.ConnectionPool;
 import dev.paysaga.saga.recovery.Fence.State;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
@@ -17,6 +18,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
@@ -58,7 +60,7 @@ public final class Recovery implements SmartLifecycle {
     private final CountDownLatch checked = new CountDownLatch(1);
 
     /** The state at this replica's last successful check. */
-    private State known;
+    private @Nullable State known;
 
     private @Nullable LateComparison late;
     private volatile boolean recovering;
@@ -80,7 +82,11 @@ public final class Recovery implements SmartLifecycle {
         this.restoration = restoration;
         this.listeners = listeners;
         this.properties = properties;
-        this.known = fence.read();
+        try {
+            this.known = fence.read();
+        } catch (DataAccessException e) {
+            log.debug("Could not read the fence; the first check does it", e);
+        }
     }
 
     @Override
@@ -119,7 +125,8 @@ public final class Recovery implements SmartLifecycle {
         // Retrying clients must not take the connections that the recovery needs.
         ConnectionPool.COMPENSATION.run(() -> {
             State state = fence.read();
-            Instant since = state.since().isBefore(known.since()) ? state.since() : known.since();
+            State before = Objects.requireNonNullElse(known, state);
+            Instant since = state.since().isBefore(before.since()) ? state.since() : before.since();
             for (; !state.compared(); state = fence.read()) {
                 comparisonPending = true;
                 if (state.recovering()) {
@@ -132,7 +139,7 @@ public final class Recovery implements SmartLifecycle {
             }
             recovering = false;
             comparisonPending = false;
-            if (!state.server().equals(known.server())) {
+            if (!state.server().equals(before.server())) {
                 late = new LateComparison(
                         late == null ? since : late.since(), state.now().plus(LATE_COMPARISON));
             }
@@ -228,6 +235,15 @@ public final class Recovery implements SmartLifecycle {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the service stops during a recovery; its next start continues it", e);
+        }
+    }
+
+    /** Asks the database, which may have been replaced since the last check. An unavailable one is not open. */
+    boolean isOpen() {
+        try {
+            return fence.read().open();
+        } catch (DataAccessException e) {
+            return false;
         }
     }
 

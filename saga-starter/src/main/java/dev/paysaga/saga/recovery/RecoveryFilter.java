@@ -5,6 +5,7 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -27,15 +28,45 @@ final class RecoveryFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        if (recovery.isRecovering()
-                && request.getHeader(HttpHeaders.AUTHORIZATION) != null
-                && !request.getServletPath().startsWith(actuatorPath)) {
-            throw Problem.of(
-                            HttpStatus.SERVICE_UNAVAILABLE,
-                            "unavailable",
-                            "The service is recovering from a database failover or restore. Nothing was changed; retry with the same Idempotency-Key.")
-                    .withHeader(HttpHeaders.RETRY_AFTER, "1");
+        if (request.getHeader(HttpHeaders.AUTHORIZATION) == null
+                || request.getServletPath().startsWith(actuatorPath)) {
+            chain.doFilter(request, response);
+            return;
         }
-        chain.doFilter(request, response);
+        if (recovery.isRecovering()) {
+            throw unavailable();
+        }
+        try {
+            chain.doFilter(request, request.getMethod().equals("GET") ? new CheckedNotFound(response) : response);
+        } catch (ServletException e) {
+            if (e.getCause() instanceof Problem problem) {
+                throw problem;
+            }
+            throw e;
+        }
+    }
+
+    private static Problem unavailable() {
+        return Problem.of(
+                        HttpStatus.SERVICE_UNAVAILABLE,
+                        "unavailable",
+                        "The service is recovering from a database failover or restore. Nothing was changed; retry with the same Idempotency-Key.")
+                .withHeader(HttpHeaders.RETRY_AFTER, "1");
+    }
+
+    /** A replica notices a failover within a second. A 404 must not get out meanwhile: its client might order again. */
+    private final class CheckedNotFound extends HttpServletResponseWrapper {
+
+        CheckedNotFound(HttpServletResponse response) {
+            super(response);
+        }
+
+        @Override
+        public void setStatus(int status) {
+            if (status == SC_NOT_FOUND && !recovery.isOpen()) {
+                throw unavailable();
+            }
+            super.setStatus(status);
+        }
     }
 }
