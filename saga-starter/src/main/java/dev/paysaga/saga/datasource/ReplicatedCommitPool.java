@@ -38,6 +38,7 @@ final class ReplicatedCommitPool extends HikariDataSource {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // equals() of the proxy would call this handler again
     private static <T> T intercept(Class<T> type, Object target, AfterCall after) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             if (method.getName().equals("equals")) {
