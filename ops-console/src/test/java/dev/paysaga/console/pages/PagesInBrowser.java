@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +50,9 @@ abstract class PagesInBrowser extends PagesServer {
         jdbc.update("delete from differences");
         jdbc.update("delete from samples");
         jdbc.update("delete from published_events");
-        browser.driver().manage().deleteAllCookies();
+        // The last test's page would go on polling without its cookies, and would satisfy the wait below.
+        browser.driver().get("about:blank");
+        browser.driver().executeCdpCommand("Network.clearBrowserCookies", Map.of());
         String token = URLEncoder.encode(TestTokens.operatorToken("ops"), StandardCharsets.UTF_8);
         browser.driver().get(address("/sign-in") + "#token=" + token);
         await("nav");
