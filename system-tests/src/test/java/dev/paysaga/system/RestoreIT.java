@@ -66,7 +66,7 @@ class RestoreIT {
         settle("after", "PAID");
         place("too-much", "alice", 1_000);
         settle("too-much", "CANCELED");
-        shop.refund(orders.getOrDefault("before", ""), "R1", 200, Map.of("tea", 2L));
+        shop.refund(orders.getOrDefault("before", ""), "R1", 200, Map.of("tea", 1L));
         settle("before", "PARTIALLY_REFUNDED");
         assertThat(stack.inFlight().await(SETTLING)).matches(pending -> pending.none(), "no event is in flight");
         assertThat(Reconciliation.of(stack).differences()).isEmpty();
@@ -121,7 +121,7 @@ class RestoreIT {
         restore("inventory");
         startWithoutConsumers("inventory");
         CommandLine.Result check = PAYSAGA.run("restore-check", "inventory");
-        assertThat(check.output()).contains(shop.id() + "/tea", "POST /v1/stock/tea/receipts", "at least 2");
+        assertThat(check.output()).contains(shop.id() + "/tea", "POST /v1/stock/tea/receipts", "at least 1 ");
         shop.receive("tea", "second", 5);
         startWithConsumers("inventory");
 
