@@ -717,6 +717,7 @@
             <properties>
                 <build.plan>Every test except the nightly ones: about 50 minutes on 2 cores.</build.plan>
                 <tests.excluded>nightly</tests.excluded>
+                <test.module.limit.seconds>4800</test.module.limit.seconds>
                 <compatibility.skip>false</compatibility.skip>
             </properties>
         </profile>
