@@ -304,7 +304,7 @@ class ReleasedDataIT {
         receiver.start();
     }
 
-    /** Points all endpoints at the receiver of this test, and makes their retries due whatever the date. */
+    /** Points all endpoints at the receiver of this test, and makes their retries due on any date. */
     private void redirectWebhooks(PostgresDatabase database) {
         var jdbc = new JdbcTemplate(database.dataSource());
         jdbc.update(

@@ -35,7 +35,7 @@ final class TransferPlanner {
         String account = switch (option.counterparty()) {
             case PAYER -> payment(order, "payerAccount");
             case MERCHANT -> payment(order, "merchantAccount");
-            // This section is complete whatever the order, and a difference may have none.
+            // This section is complete for any order, and a difference may have none.
             case ORIGIN -> read("adjustments", "workOrderId", order.id(), "accountKey");
             case NAMED -> named.isEmpty() ? external : named;
             case EXTERNAL -> external;
