@@ -7,12 +7,12 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that calls account-service, in the local stack or in a deployed system. */
 abstract class LedgerCommand extends PaysagaCommand {
-    static final String AMOUNT = "in minor units, such as 3672, or with decimals, such as 36.72.";
 
     /** Tests replace it. */
     PrintStream out = Terminal.OUT;
@@ -31,14 +31,19 @@ abstract class LedgerCommand extends PaysagaCommand {
                     + ServiceOptions.TOKEN_VARIABLE + ".")
     private @Nullable Path tokenFile;
 
+    /** Reads an amount as the console does. */
     final long amount(String option, String typed, String currency) {
         try {
-            return typed.strip().matches("[+-]?\\d{1,18}")
-                    ? Long.parseLong(typed.strip())
-                    : Amounts.parse(typed, currency);
+            return Amounts.parse(typed, currency);
         } catch (NumberFormatException e) {
             throw usageError(option + ": " + e.getMessage());
         }
+    }
+
+    /** Digits alone, which the API reads as minor units and the console as major units. */
+    static OptionalLong wholeNumber(String typed) {
+        String number = typed.strip();
+        return number.matches("[+-]?\\d{1,15}") ? OptionalLong.of(Long.parseLong(number)) : OptionalLong.empty();
     }
 
     final LedgerClient ledger() {

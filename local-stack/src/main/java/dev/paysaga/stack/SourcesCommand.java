@@ -83,7 +83,7 @@ final class SourcesCommand extends PaysagaCommand {
         @Option(
                 names = "--opening",
                 paramLabel = "N",
-                description = "The balance at the beginning of the start date: " + AMOUNT)
+                description = "The balance at the beginning of the start date, with decimals: 1000.00.")
         private @Nullable String opening;
 
         @Option(names = "--mapping", paramLabel = "M", description = "A file with the column mapping of its CSV files.")
@@ -105,11 +105,25 @@ final class SourcesCommand extends PaysagaCommand {
         final Map<String, @Nullable Object> settings(String currency) {
             var body = new HashMap<String, @Nullable Object>();
             body.put("accountNumbers", accountNumbers);
-            body.put("openingBalance", opening == null ? null : amount("--opening", opening, currency));
+            body.put("openingBalance", opening == null ? null : openingBalance(opening, currency));
             body.put("mapping", mapping == null ? null : OptionFile.read("--mapping", mapping));
             body.put("paysTo", paysTo);
             body.put("payoutText", payoutText);
             return body;
+        }
+
+        /** It is posted, and no statement has checked it yet, so a number with two readings is refused. */
+        private long openingBalance(String typed, String currency) {
+            long amount = amount("--opening", typed, currency);
+            long asMinorUnits = wholeNumber(typed).orElse(amount);
+            if (asMinorUnits != amount) {
+                throw usageError("--opening: %s is ambiguous. Enter %s or %s."
+                        .formatted(
+                                typed.strip(),
+                                Amounts.majorUnits(amount, currency),
+                                Amounts.majorUnits(asMinorUnits, currency)));
+            }
+            return amount;
         }
 
         final int report(Answer response) {

@@ -25,7 +25,11 @@ final class StatementsImportCommand extends LedgerCommand {
     @Option(names = "--source", required = true, paramLabel = "NAME", description = "See: sources list")
     private String source = "";
 
-    @Option(names = "--closing", paramLabel = "N", description = "The closing balance, if the file has none: " + AMOUNT)
+    @Option(
+            names = "--closing",
+            paramLabel = "N",
+            description =
+                    "The closing balance, if the file has none: with decimals, such as 36.72, or in minor units, such as 3672.")
     private @Nullable String closing;
 
     @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The date of --closing.")
@@ -50,12 +54,16 @@ final class StatementsImportCommand extends LedgerCommand {
         String currency =
                 ledger.get(LedgerClient.source(source)).path("currency").asText();
         JsonNode result = ledger.importFile(
-                source, content, closing == null ? null : amount("--closing", closing, currency), date, dryRun);
+                source, content, closing == null ? null : closingBalance(closing, currency), date, dryRun);
         if (json) {
             out.println(result.toPrettyString());
         } else {
             ImportText.print(result, out);
         }
         return 0;
+    }
+
+    private long closingBalance(String typed, String currency) {
+        return wholeNumber(typed).orElseGet(() -> amount("--closing", typed, currency));
     }
 }

@@ -76,6 +76,8 @@ class FinanceCommandsTest {
             statements import FILE --source main --closing 36,72 --date 2025-12-31 | &closing=3672&date=2025-12-31 content
             statements fetch --source main                                         | /v1/statement-sources/main/fetch
             sources create main --currency eur --start 2025-12-22 --opening 1,000.00 | "openingBalance":100000
+            sources create main --currency JPY --start 2025-12-22 --opening 1000   | "openingBalance":1000
+            sources create main --currency EUR --start 2025-12-22 --opening 0      | "openingBalance":0
             sources change main --retired                                          | "retired":true
             sources change main --no-retired                                       | "retired":false
             journal --from 2025-12-01 --zone Europe/Berlin --format csv            | /journal?format=CSV&from=2025-12-01&zone=Europe%2FBerlin
@@ -91,12 +93,13 @@ class FinanceCommandsTest {
             statements import FILE --source main --closing 1                       | go together
             statements import FILE --source main --closing 1,234 --date 2025-12-31 | is ambiguous
             statements import FILE.absent --source main                            | no such file
+            sources create main --currency EUR --start 2025-12-22 --opening 1000   | Enter 1000.00 or 10.00
             account-statement shop                                                 | MERCHANT/ACCOUNT
             """)
     void unclear_arguments_import_nothing(String command, String message) {
         assertThat(run(command)).isNotZero();
         assertThat(errors.toString()).contains(message);
-        assertThat(requests).noneMatch(request -> request.contains("imports"));
+        assertThat(requests).noneMatch(request -> request.contains("imports") || request.contains("openingBalance"));
     }
 
     @ParameterizedTest
