@@ -30,6 +30,7 @@ final class ImportRun {
     private final ImportStore store;
     private final Source source;
     private final boolean dryRun;
+    private final Runnable afterWrite;
     private final List<ImportedStatement> statements = new ArrayList<>();
     private final List<PreviewLine> preview = new ArrayList<>();
     private int newLines;
@@ -37,10 +38,12 @@ final class ImportRun {
     private int skippedLines;
     private long newAmount;
 
-    ImportRun(ImportStore store, Source source, boolean dryRun) {
+    /** @param afterWrite called after each chunk of rows */
+    ImportRun(ImportStore store, Source source, boolean dryRun, Runnable afterWrite) {
         this.store = store;
         this.source = source;
         this.dryRun = dryRun;
+        this.afterWrite = afterWrite;
     }
 
     void addBank(List<SourceStatement> file, boolean knownFile) {
@@ -98,7 +101,7 @@ final class ImportRun {
 
     private void insert(List<NewEntry> entries) {
         if (!dryRun) {
-            store.insert(source, id, entries);
+            store.insert(source, id, entries, afterWrite);
         }
         for (NewEntry entry : entries) {
             Line line = entry.line();

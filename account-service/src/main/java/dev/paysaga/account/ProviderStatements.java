@@ -77,7 +77,7 @@ public final class ProviderStatements {
     }
 
     private ImportResult fetch(Source source, PaymentProvider provider, String actor) throws ProviderFailure {
-        var run = new ImportRun(store, source, false);
+        var run = new ImportRun(store, source, false, () -> {});
         Instant since = store.lastFetch(source).map(last -> last.minus(OVERLAP)).orElse(source.startsAt());
         long before = provider.balance(source.currency());
         for (int listing = 0; listing < LISTINGS; listing++) {

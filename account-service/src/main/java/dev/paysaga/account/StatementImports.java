@@ -140,12 +140,13 @@ public final class StatementImports {
         CsvMapping mapping = source.mapping() instanceof String json
                 ? CsvMapping.parse(json.getBytes(StandardCharsets.UTF_8))
                 : null;
-        SourceStatement.Selection own =
-                SourceStatement.select(source, StatementReader.read(file, mapping), request.closing(), today);
+        var pace = new BackgroundPace();
+        SourceStatement.Selection own = SourceStatement.select(
+                source, StatementReader.read(file, mapping, pace::pause), request.closing(), today);
         return Objects.requireNonNull(transaction.execute(status -> {
             Source locked = sources.lockActive(source.name());
             boolean known = store.isKnownFile(locked, sha256);
-            var run = new ImportRun(store, locked, request.dryRun());
+            var run = new ImportRun(store, locked, request.dryRun(), pace::pause);
             if (locked.type() == Source.Type.BANK) {
                 run.addBank(own.statements(), known && request.closing() == null);
             } else {

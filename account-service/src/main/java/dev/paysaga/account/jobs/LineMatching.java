@@ -1,5 +1,6 @@
 package dev.paysaga.account.jobs;
 
+import dev.paysaga.account.BackgroundPace;
 import dev.paysaga.account.SettlementProperties;
 import dev.paysaga.account.domain.settlement.Matching;
 import dev.paysaga.account.domain.settlement.PaymentFacts;
@@ -14,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.stereotype.Component;
@@ -25,9 +25,6 @@ import org.springframework.transaction.support.TransactionOperations;
 public final class LineMatching {
 
     private static final int BATCH_SIZE = 200;
-
-    /** A pause is so many times as long as the transaction before it. */
-    private static final int PAUSE_FACTOR = 2;
 
     private final SourceStore sources;
     private final LedgerScan scan;
@@ -109,14 +106,9 @@ public final class LineMatching {
     }
 
     private <T> T paced(Function<Instant, T> work) {
-        long began = System.nanoTime();
+        var pace = new BackgroundPace();
         T result = Objects.requireNonNull(transaction.execute(status -> work.apply(matches.lock())));
-        try {
-            TimeUnit.NANOSECONDS.sleep(
-                    Math.min(PAUSE_FACTOR * (System.nanoTime() - began), TimeUnit.SECONDS.toNanos(1)));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        pace.pause();
         return result;
     }
 }

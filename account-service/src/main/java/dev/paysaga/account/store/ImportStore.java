@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 public final class ImportStore {
 
     /** Rows in one statement. */
-    public static final int CHUNK = 1000;
+    public static final int CHUNK = 200;
 
     private final JdbcClient jdbc;
     private final JdbcOperations rows;
@@ -114,7 +114,7 @@ public final class ImportStore {
                 .update();
     }
 
-    public void insert(Source source, UUID importId, List<NewEntry> entries) {
+    public void insert(Source source, UUID importId, List<NewEntry> entries, Runnable afterChunk) {
         var chunk = new ArrayList<Row>();
         for (NewEntry entry : entries) {
             for (Row row : entry.rows(source)) {
@@ -122,11 +122,13 @@ public final class ImportStore {
                 if (chunk.size() == CHUNK) {
                     insertRows(source, importId, chunk);
                     chunk.clear();
+                    afterChunk.run();
                 }
             }
         }
         if (!chunk.isEmpty()) {
             insertRows(source, importId, chunk);
+            afterChunk.run();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.paysaga.statements;
 
 import dev.paysaga.statements.StatementException.Reason;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,19 @@ public final class StatementReader {
      * @throws StatementException if the file is refused; an unbalanced statement is returned
      */
     public static List<Statement> read(Path file, @Nullable CsvMapping mapping) throws IOException {
-        return read(() -> Files.newInputStream(file), Files.size(file), mapping);
+        return read(file, mapping, () -> {});
+    }
+
+    /** As {@link #read(Path, CsvMapping)}, and calls {@code progress} before each block of the file. */
+    public static List<Statement> read(Path file, @Nullable CsvMapping mapping, Runnable progress) throws IOException {
+        TextFile.Bytes bytes = () -> new FilterInputStream(Files.newInputStream(file)) {
+            @Override
+            public int read(byte[] block, int offset, int length) throws IOException {
+                progress.run();
+                return super.read(block, offset, length);
+            }
+        };
+        return read(bytes, Files.size(file), mapping);
     }
 
     /** As {@link #read(Path, CsvMapping)}, for content in memory. */
