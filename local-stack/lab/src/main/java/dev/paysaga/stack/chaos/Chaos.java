@@ -368,10 +368,9 @@ public final class Chaos {
         recoveries
                 .computeIfAbsent(injection.fault(), fault -> new CopyOnWriteArrayList<>())
                 .add(recovered);
-        log.add("%s: recovered after %.1f s".formatted(injection, recovered.toMillis() / 1e3));
-        out.printf(
-                "  %5.1f s  %-50s recovered after %5.1f s%n",
-                injection.at().toMillis() / 1e3, injection, recovered.toMillis() / 1e3);
+        String outcome = RecoveryProbe.describe(recovered);
+        log.add("%s: %s".formatted(injection, outcome));
+        out.printf("  %5.1f s  %-50s %s%n", injection.at().toMillis() / 1e3, injection, outcome);
     }
 
     private List<Difference> broken(

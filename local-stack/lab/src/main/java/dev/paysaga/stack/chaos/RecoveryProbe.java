@@ -5,6 +5,7 @@ import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -33,6 +34,12 @@ final class RecoveryProbe {
         merchant.openMerchantAccount("shop", ShopClient.CURRENCY);
         merchant.openWallet("probe", ShopClient.CURRENCY, 1_000_000_000L);
         merchant.receive("probe", "first", 1_000_000_000L);
+    }
+
+    /** @param measured a result of {@link #measure} */
+    static String describe(Duration measured) {
+        String outcome = measured.equals(TIMEOUT) ? "no order paid within %.0f s" : "recovered after %5.1f s";
+        return String.format(Locale.ROOT, outcome, measured.toMillis() / 1e3);
     }
 
     /** Places orders until one is paid; returns the time limit if none is. */
