@@ -15,7 +15,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           runbook: docs/runbook.md#workordersopen
-          summary: "{{ $value }} decisions of {{ $labels.service }} wait for a person"
+          summary: "{{ $labels.service }} has {{ $value }} open work orders"
 
       - alert: OutboxLags
         expr: max by (service) (paysaga_outbox_lag_seconds) > 30
@@ -23,7 +23,7 @@ groups:
         labels: { severity: page }
         annotations:
           runbook: docs/runbook.md#outboxlags
-          summary: "What {{ $labels.service }} announces is {{ $value }} s late"
+          summary: "The relay of {{ $labels.service }} is {{ $value }} s behind"
 
       - alert: RelayWithoutLeader
         # A service without any replica has no metric.
@@ -60,7 +60,7 @@ groups:
         labels: { severity: page }
         annotations:
           runbook: docs/runbook.md#lanestuck
-          summary: "The {{ $labels.lane }} lane of {{ $labels.service }} has handled nothing for {{ $value }} s: silent, or trying the same events again"
+          summary: "The {{ $labels.lane }} lane of {{ $labels.service }} has made no progress for {{ $value }} s"
 
       - alert: WebhooksLate
         expr: max(paysaga_webhooks_oldest_seconds) > 60

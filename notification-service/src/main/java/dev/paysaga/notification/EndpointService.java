@@ -198,7 +198,7 @@ public final class EndpointService {
             throw Problem.of(
                             HttpStatus.TOO_MANY_REQUESTS,
                             "rate-limited",
-                            "Other pings still wait for their answers. Try again in a moment.")
+                            "Too many pings are in progress. Try again in a moment.")
                     .withHeader(HttpHeaders.RETRY_AFTER, "5");
         }
         try {

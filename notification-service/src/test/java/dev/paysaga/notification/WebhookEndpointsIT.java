@@ -282,7 +282,7 @@ class WebhookEndpointsIT {
                     .expectStatus()
                     .isOk()
                     .expectBody()
-                    .json("{\"delivered\": false, \"httpStatus\": 500, \"problem\": \"answered 500\"}");
+                    .json("{\"delivered\": false, \"httpStatus\": 500, \"problem\": \"responded with 500\"}");
         }
     }
 

@@ -50,7 +50,7 @@ final class OrderWorkOrders {
                 stuck.getMerchantId(),
                 "The order has been " + stuck.getState() + " since " + stuck.getSince()
                         + ". Look for its parked events at every service, and redrive them. If there are none, RESEND"
-                        + " publishes its requests again, and the services repeat their answers.");
+                        + " publishes its requests again, and the services repeat their responses.");
         workOrders.open(workOrder);
         return operations.opened(workOrder.question());
     }

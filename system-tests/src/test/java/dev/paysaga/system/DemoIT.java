@@ -21,7 +21,7 @@ class DemoIT {
                 .contains("✓ Not enough money")
                 .contains("✓ The same order five times at once: one order")
                 .contains("✓ A refund")
-                .contains("✓ The merchant is told by a signed webhook")
+                .contains("✓ The merchant is notified by a signed webhook")
                 .contains("✓ account-service killed between StockReserved and PaymentAuthorized")
                 .contains("✓ A card is charged once")
                 .contains("✓ kafka killed in mid-flow")

@@ -67,7 +67,7 @@ public final class ConsoleClient implements AutoCloseable {
             boolean signedOut =
                     response.headers().firstValue("Location").orElse("").contains("/sign-in");
             if (response.statusCode() >= 400 || signedOut) {
-                throw new IllegalStateException(response.uri() + " answered " + response.statusCode());
+                throw new IllegalStateException(response.uri() + " responded with " + response.statusCode());
             }
             return response.body();
         } catch (IOException e) {

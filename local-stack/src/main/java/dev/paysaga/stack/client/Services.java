@@ -209,7 +209,7 @@ public final class Services {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new IllegalStateException(method + " " + path + " of " + service + " had no answer within "
+        throw new IllegalStateException(method + " " + path + " of " + service + " had no response within "
                 + TIMEOUT.toSeconds() + " s; the last attempt: " + last);
     }
 

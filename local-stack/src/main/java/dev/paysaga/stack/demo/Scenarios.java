@@ -150,11 +150,11 @@ public final class Scenarios implements AutoCloseable {
                     answers.add(CompletableFuture.supplyAsync(() -> merchant.place(body), clients));
                 }
                 answers.forEach(answer -> {
-                    checks.equal("status of the answer", 202, answer.join().status());
+                    checks.equal("response status", 202, answer.join().status());
                     orderIds.add(answer.join().text("orderId"));
                 });
             }
-            print("five answers, %d order", orderIds.size());
+            print("five responses, %d order", orderIds.size());
             checks.equal("orders", 1, orderIds.size());
             String orderId = orderIds.iterator().next();
             timeline.follow(orderId);
@@ -169,7 +169,7 @@ public final class Scenarios implements AutoCloseable {
             String orderId = placed(merchant, "A-1", 2, PRICE, checks);
             settled(merchant, orderId, "PAID", "", UNDISTURBED, checks);
             Answer refund = merchant.refund(orderId, "R-1", PRICE, Map.of(SKU, 1L));
-            checks.equal("status of the refund's answer", 202, refund.status());
+            checks.equal("response status of the refund", 202, refund.status());
             Answer order = settled(merchant, orderId, "PARTIALLY_REFUNDED", "", UNDISTURBED, checks);
             checks.equalAmount("refundedAmount", PRICE, order.number("refundedAmount"));
             timeline.awaitEvent(orderId, "StockRestocked", UNDISTURBED);
@@ -179,7 +179,7 @@ public final class Scenarios implements AutoCloseable {
 
     /** The merchant's server gets the outcome with a signature that verifies. */
     public Outcome toldByWebhook() {
-        return play("The merchant is told by a signed webhook", (merchant, checks) -> {
+        return play("The merchant is notified by a signed webhook", (merchant, checks) -> {
             var webhooks = new LinkedBlockingQueue<Received>();
             try (var receiver = new WebhookReceiver(services, merchant.id(), "demo", 0, any -> 204, webhooks::add)) {
                 print("a receiver listens on port %d", receiver.port());
@@ -187,7 +187,7 @@ public final class Scenarios implements AutoCloseable {
                 settled(merchant, orderId, "PAID", "", UNDISTURBED, checks);
                 Received webhook = webhooks.poll(UNDISTURBED.toSeconds(), TimeUnit.SECONDS);
                 if (webhook == null) {
-                    throw new IllegalStateException("no webhook came");
+                    throw new IllegalStateException("no webhook arrived");
                 }
                 print("webhook %s: %s", webhook.id(), webhook.body());
                 checks.equal("problem with the signature", null, webhook.problem());
@@ -261,7 +261,7 @@ public final class Scenarios implements AutoCloseable {
 
     /** Many orders while a process is killed and started again. */
     public Outcome killedInMidFlow(String process) {
-        return play(process + " killed in mid-flow, " + BURST + " orders on their way", (merchant, checks) -> {
+        return play(process + " killed in mid-flow, " + BURST + " orders in flight", (merchant, checks) -> {
             var orderIds = ConcurrentHashMap.<String>newKeySet();
             var refused = new ConcurrentLinkedQueue<Answer>();
             var clients = new Semaphore(4);
@@ -344,7 +344,7 @@ public final class Scenarios implements AutoCloseable {
 
     private String placed(Merchant merchant, String body, Checks checks) {
         Answer answer = merchant.place(body);
-        checks.equal("status of the answer", 202, answer.status());
+        checks.equal("response status", 202, answer.status());
         String orderId = answer.text("orderId");
         if (orderId.isEmpty()) {
             throw new IllegalStateException("no order was placed: " + answer);

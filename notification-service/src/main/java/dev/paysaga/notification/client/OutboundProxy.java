@@ -80,7 +80,7 @@ public final class OutboundProxy {
         }
         if (scope.clientContext.getAttribute(TUNNEL_OPEN) == null) {
             response.close();
-            throw new NoTunnel("the outbound proxy answered " + response.getCode());
+            throw new NoTunnel("the outbound proxy responded with " + response.getCode());
         }
         return response;
     }

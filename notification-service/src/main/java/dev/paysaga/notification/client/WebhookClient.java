@@ -248,12 +248,12 @@ public final class WebhookClient implements AutoCloseable {
             return null;
         }
         return status >= 300 && status < 400 && location != null
-                ? limited("answered " + status + " and moved to " + location + "; redirects are not followed")
-                : "answered " + status;
+                ? limited("responded with " + status + " and a redirect to " + location + "; redirects are not followed")
+                : "responded with " + status;
     }
 
     private String late() {
-        return "no answer within " + timeout.toSeconds() + " s";
+        return "no response within " + timeout.toSeconds() + " s";
     }
 
     private static String problem(Exception failure) {
@@ -264,7 +264,7 @@ public final class WebhookClient implements AutoCloseable {
             case OutboundProxy.NoTunnel refused -> String.valueOf(refused.getMessage());
             case MessageConstraintException large -> "the response headers exceed " + ResponseHeadLimit.KIB + " KiB";
             case SSLException untrusted -> limited("TLS failed: " + untrusted.getMessage());
-            case SocketTimeoutException silent -> "no answer in time";
+            case SocketTimeoutException silent -> "no response in time";
             case ConnectException refused -> "the connection was refused";
             default -> "the connection broke off";
         };

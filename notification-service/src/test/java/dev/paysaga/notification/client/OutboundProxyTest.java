@@ -83,7 +83,7 @@ class OutboundProxyTest {
                 WebhookClient client = client(ALLOWED, "wrong")) {
             assertThat(send(client, receiver.url().toString()))
                     .extracting(WebhookResponse::status, WebhookResponse::problem)
-                    .containsExactly(null, "the outbound proxy answered 407");
+                    .containsExactly(null, "the outbound proxy responded with 407");
             assertThat(receiver.connections()).isZero();
         }
     }

@@ -120,7 +120,7 @@ class WebhookClientTest {
 
         assertThat(List.of(silent, dripping)).allSatisfy(response -> {
             assertThat(response.status()).isNull();
-            assertThat(response.problem()).isEqualTo("no answer within 3 s");
+            assertThat(response.problem()).isEqualTo("no response within 3 s");
             assertThat(Duration.ofMillis(response.tookMillis())).isBetween(TIMEOUT, TIMEOUT.multipliedBy(3));
         });
     }
@@ -175,7 +175,7 @@ class WebhookClientTest {
             WebhookResponse response =
                     client.send(request(URI.create("https://shop.example:" + server.getLocalPort() + "/hooks")));
 
-            assertThat(response.problem()).isEqualTo("no answer within 3 s");
+            assertThat(response.problem()).isEqualTo("no response within 3 s");
             assertThat(Duration.ofMillis(response.tookMillis())).isLessThan(TIMEOUT.multipliedBy(2));
         }
     }
@@ -189,7 +189,7 @@ class WebhookClientTest {
 
             assertThat(response.status()).isEqualTo(302);
             assertThat(response.problem())
-                    .isEqualTo("answered 302 and moved to " + other.url() + "; redirects are not followed");
+                    .isEqualTo("responded with 302 and a redirect to " + other.url() + "; redirects are not followed");
             assertThat(other.connections()).isZero();
         }
     }
@@ -201,7 +201,7 @@ class WebhookClientTest {
 
         assertThat(response)
                 .extracting(WebhookResponse::status, WebhookResponse::retryAfter, WebhookResponse::problem)
-                .containsExactly(429, "60", "answered 429");
+                .containsExactly(429, "60", "responded with 429");
     }
 
     @Test
@@ -209,7 +209,7 @@ class WebhookClientTest {
         WebhookResponse response = answer(
                 (request, output) -> Receiver.write(output, "HTTP/1.1 500 Oops\r\ncontent-length: 6\r\n\r\nsecret"));
 
-        assertThat(response.problem()).isEqualTo("answered 500");
+        assertThat(response.problem()).isEqualTo("responded with 500");
         assertThat(response.answer()).isNull();
     }
 

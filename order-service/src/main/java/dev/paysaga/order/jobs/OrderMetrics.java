@@ -25,13 +25,13 @@ public final class OrderMetrics {
     OrderMetrics(OrderQueries queries, MeterRegistry registry) {
         this.queries = queries;
         for (OrderStatus status : OrderStatus.waiting()) {
-            inFlight.put(status, gauge(registry, "paysaga.saga.in.flight", "Orders that are on their way", status));
+            inFlight.put(status, gauge(registry, "paysaga.saga.in.flight", "Orders in flight", status));
             stuck.put(
                     status,
                     gauge(
                             registry,
                             "paysaga.saga.stuck",
-                            "Overdue orders that wait for an answer; each has a work order",
+                            "Overdue orders that wait for a response; each has a work order",
                             status));
         }
     }

@@ -20,7 +20,7 @@ final class OpenWorkOrders {
     OpenWorkOrders(WorkOrders orders, MeterRegistry meters) {
         this.orders = orders;
         Gauge.builder("paysaga.work.orders.open", this, gauge -> gauge.open)
-                .description("Work orders that wait for a person")
+                .description("Open work orders")
                 .register(meters);
     }
 

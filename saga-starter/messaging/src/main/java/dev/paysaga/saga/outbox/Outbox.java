@@ -133,7 +133,7 @@ public final class Outbox {
     private Optional<Object[]> rows(List<Announcement> announcements, RoundTrip trip) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException(
-                    "Events can only be announced inside a transaction, and there is none: open one around the change and its announcement.");
+                    "Events can only be appended inside a transaction, and there is none: open one around the change and its events.");
         }
         var events = new ArrayList<Unwritten>();
         for (Announcement announcement : announcements) {

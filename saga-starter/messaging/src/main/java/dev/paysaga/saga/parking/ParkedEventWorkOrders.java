@@ -66,7 +66,7 @@ final class ParkedEventWorkOrders {
                 throw e;
             }
             // Parking must not fail because the announcement cannot be built.
-            log.error("Could not announce parked events, which wait for a redrive all the same: {}", parked, e);
+            log.error("Could not report these parked events; they still wait for a redrive: {}", parked, e);
         }
     }
 

@@ -48,7 +48,7 @@ final class CommitVisibility {
                 alarm += ALARM_AFTER.toNanos();
                 LOG.error(
                         "ALARM: the outbox waits for transaction {}, which is committed and not visible yet. Check whether"
-                                + " the synchronous standby answers: after a failover to it, the transaction could be missing",
+                                + " the synchronous standby responds: after a failover to it, the transaction could be missing",
                         Integer.toUnsignedString(transaction));
             }
             if (Thread.currentThread().isInterrupted()) {

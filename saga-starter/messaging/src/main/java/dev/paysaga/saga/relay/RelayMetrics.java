@@ -29,7 +29,7 @@ final class RelayMetrics {
 
     void registerGauges(MeterRegistry meters, OutboxRelay relay) {
         Gauge.builder("paysaga.outbox.lag", relay, OutboxRelay::lagSeconds)
-                .description("Age of the oldest announcement that may not have reached Kafka")
+                .description("Age of the oldest event that may not have reached Kafka")
                 .baseUnit("seconds")
                 .register(meters);
         Gauge.builder("paysaga.outbox.slot.retained", relay, OutboxRelay::retainedBytes)
