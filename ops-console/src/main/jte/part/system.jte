@@ -8,7 +8,7 @@
 <div class="scroll" tabindex="0" role="region" aria-label="Services">
 <table>
 <caption>Services</caption>
-<thead><tr><th scope="col">Service</th><th scope="col">State</th><th scope="col">Relay</th><th scope="col">Consumers</th><th scope="col" class="number">Parked events</th><th scope="col">Version</th>@if(page.isLocal())<th scope="col">Process</th>@endif</tr></thead>
+<thead><tr><th scope="col">Service</th><th scope="col">State</th>@if(page.isLocal())<th scope="col">Process</th>@endif<th scope="col">Relay</th><th scope="col">Consumers</th><th scope="col" class="number">Parked events</th><th scope="col">Version</th></tr></thead>
 <tbody>
 @for(var row : page.rows())
 !{var instance = row.instance();}
@@ -26,6 +26,9 @@
 <div class="more">${problem}</div>
 @endfor
 </td>
+@if(page.isLocal())
+<td>@if(row.process() != null)@template.part.process(frame = frame, process = row.process())@endif</td>
+@endif
 <td>@if(instance.relay() != null)${Text.relay(instance.relay())}@endif@if(instance.relayLagSeconds() != null && instance.relayLagSeconds() >= 1)<div class="more">${Text.seconds(instance.relayLagSeconds())} behind</div>@endif</td>
 <td>
 @for(var lane : instance.lanes().entrySet())
@@ -34,9 +37,6 @@
 </td>
 <td class="number">@if(instance.parked() != null && instance.parked() > 0)<a href="${frame.root()}/parked-events?service=${instance.service()}">${instance.parked()}</a>@elseif(instance.parked() != null)0@endif</td>
 <td>${instance.version()}</td>
-@if(page.isLocal())
-<td>@if(row.process() != null)@template.part.process(frame = frame, process = row.process())@endif</td>
-@endif
 </tr>
 @endfor
 </tbody>

@@ -44,6 +44,10 @@ showCopyButtons(document);
 let opened = [];
 let scrolled = [];
 document.addEventListener('htmx:beforeSwap', event => {
+    // A click is lost if its button is replaced between press and release.
+    if (event.target.matches(':active')) {
+        event.preventDefault();
+    }
     opened = [...event.target.querySelectorAll('details[open]')].map(details => details.id);
     scrolled = [...event.target.querySelectorAll('.scroll')].map(table => table.scrollLeft);
 });
