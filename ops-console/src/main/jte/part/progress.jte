@@ -27,6 +27,9 @@
 @endif
 @if(standing.reason() == Reason.PROVIDER)<p><a id="next-step" href="${frame.root()}/providers">Check the provider account</a></p>@endif
 @elseif(standing.service() != null)
+@if(order.hasNonNull("deadlineAt") && OrderState.timesOut(order.path("state").asInt(0)))
+<p>The order is canceled if it is still waiting at @template.part.time(at = OrderStatement.time(order, "deadlineAt"))</p>
+@endif
 <p><a id="next-step" href="${frame.root()}/system#${standing.service()}">Check ${standing.service()} on the System page</a></p>
 @endif
 </div>

@@ -52,7 +52,8 @@
   @if(demo)
   <p><a href="/console?order=${order.orderId().toString()}" target="_blank">See this order's saga in the console</a></p>
   <p class="hint">Try an outage: kill account-service on the console's System page, or with <code>docker compose kill account</code>, and
-    order again. Start it within 60 seconds to see the order paid. After that, the order is canceled and its stock released.</p>
+    order again. The order waits, and continues when you start the service. If it waits too long, it is canceled and its stock
+    released: after 5 minutes if <code>./paysaga demo</code> started the stack, otherwise after 60 seconds.</p>
   @endif
 </div>
 `)

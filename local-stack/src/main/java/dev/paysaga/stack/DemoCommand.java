@@ -47,6 +47,7 @@ final class DemoCommand extends PaysagaCommand {
         boolean good;
         try {
             Terminal.OUT.println("Starting ...");
+            stack.useDemoDeadlines();
             (once ? stack : stack.archivingClasses()).up(Map.of(Stack.SHOP, 1));
             Terminal.OUT.printf("The stack is up after %.1f s.%n", (System.nanoTime() - begin) / 1e9);
             good = play(stack, begin);

@@ -10,8 +10,7 @@ class DemoIT {
     /** Runs the release; the other tests run the checkout. */
     @Test
     void the_demo_starts_the_system_and_plays_all_scenarios_without_a_difference() {
-        // Orders must not time out while a killed process starts again.
-        var paysaga = new CommandLine("demo").installed().with("ORDER_DEADLINES_UNCONFIRMED", "5m");
+        var paysaga = new CommandLine("demo").installed();
 
         CommandLine.Result demo = paysaga.run("demo", "--once");
 

@@ -173,6 +173,7 @@ public final class Scenarios implements AutoCloseable {
             Answer order = settled(merchant, orderId, "PARTIALLY_REFUNDED", "", UNDISTURBED, checks);
             checks.equalAmount("refundedAmount", PRICE, order.number("refundedAmount"));
             timeline.awaitEvent(orderId, "StockRestocked", UNDISTURBED);
+            timeline.awaitEvent(orderId, "OrderRefunded", UNDISTURBED);
             balances(merchant, MONEY - PRICE, UNITS - 1, checks);
         });
     }

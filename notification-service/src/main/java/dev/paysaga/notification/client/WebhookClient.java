@@ -248,7 +248,8 @@ public final class WebhookClient implements AutoCloseable {
             return null;
         }
         return status >= 300 && status < 400 && location != null
-                ? limited("responded with " + status + " and a redirect to " + location + "; redirects are not followed")
+                ? limited(
+                        "responded with " + status + " and a redirect to " + location + "; redirects are not followed")
                 : "responded with " + status;
     }
 

@@ -135,6 +135,15 @@ class PagesIT extends PagesServer {
     }
 
     @Test
+    void an_order_that_waits_for_a_service_shows_when_it_is_canceled() throws Exception {
+        browser.signIn(TestTokens.operatorToken("ops"));
+
+        assertThat(browser.get("/orders/" + EventIds.next(System.currentTimeMillis()))
+                        .body())
+                .containsPattern("The order is canceled if it is still waiting at\\s+<time");
+    }
+
+    @Test
     void a_decision_is_carried_out_once_in_the_name_of_the_person_and_recorded() throws Exception {
         UUID id = open("broken cups");
         browser.signIn(TestTokens.operatorToken("ops"));

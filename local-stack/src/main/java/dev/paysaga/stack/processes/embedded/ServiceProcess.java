@@ -97,6 +97,7 @@ final class ServiceProcess implements StackProcess {
                 "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION",
                 secrets.publicKey().toUri().toString());
         if (service.equals("order")) {
+            environment.putAll(new DemoDeadlines(layout).environment(System.getenv()));
             for (String other : List.of("inventory", "account", "notification")) {
                 environment.put(
                         "ORDER_GATEWAY_" + other.toUpperCase(Locale.ROOT) + "_URL",

@@ -103,6 +103,11 @@ public final class Stack implements PaymentSystem, Standbys {
         });
     }
 
+    /** Gives orders more time during an outage, from the next start of order-service until the stack stops. */
+    public void useDemoDeadlines() {
+        new DemoDeadlines(layout).enable();
+    }
+
     @Override
     public void lag(String database) {
         standbyOf(database).disconnect();
@@ -348,6 +353,7 @@ public final class Stack implements PaymentSystem, Standbys {
     }
 
     private void stopAll() {
+        new DemoDeadlines(layout).disable();
         List<String> names = RunningProcess.names(layout);
         if (names.stream().map(name -> RunningProcess.find(layout, name)).anyMatch(Stack::isArchiving)) {
             out.println("Stopping. This first time it takes longer, so that later starts are faster ...");
