@@ -66,6 +66,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
 
     @Override
     protected Supplier<LockedPayments> lock(List<SpecificRecord> events, RoundTrip trip) {
+        approvals.lockProposals(events);
         return payments.lock(
                 events.stream().map(AccountParticipant::lockRequest).toList(), trip);
     }

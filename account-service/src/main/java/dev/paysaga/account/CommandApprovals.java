@@ -14,6 +14,7 @@ import dev.paysaga.saga.approval.Stake;
 import dev.paysaga.wire.Operations.Decision;
 import dev.paysaga.wire.Operations.Decision.Action;
 import dev.paysaga.wire.Operations.Decision.Side;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
@@ -30,6 +31,21 @@ final class CommandApprovals {
     CommandApprovals(ApprovalLimits limits, Proposals proposals) {
         this.limits = limits;
         this.proposals = proposals;
+    }
+
+    /** Call it before locking any row, or a command can deadlock with an approval of its work order. */
+    void lockProposals(List<SpecificRecord> events) {
+        if (limits.byUnit().isEmpty()) {
+            return;
+        }
+        for (SpecificRecord event : events) {
+            if (event instanceof ResolveWorkOrder command) {
+                proposals.lock(command.getWorkOrderId());
+            } else if (event instanceof PostToSuspense command) {
+                proposals.lock(command.getWorkOrderId());
+                proposals.lock(Adjustments.refusedId(command.getWorkOrderId()));
+            }
+        }
     }
 
     /**

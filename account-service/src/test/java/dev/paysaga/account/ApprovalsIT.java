@@ -2,22 +2,30 @@ package dev.paysaga.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.account.domain.Adjustments;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.saga.ImpossibleTransition;
+import dev.paysaga.saga.approval.Proposals;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 import tools.jackson.databind.JsonNode;
 
 /** The limit is 5000 in EUR, and so 0 in other currencies. */
 class ApprovalsIT extends FinanceTestBase {
+
+    @Autowired
+    Proposals proposals;
 
     private final UUID about = newOrder();
     private final UUID difference = newOrder();
@@ -77,6 +85,30 @@ class ApprovalsIT extends FinanceTestBase {
 
         assertThat(atOnce(approvals).stream().distinct()).hasSize(1);
         assertThat(transfers(about)).containsExactly("HOLD", "CAPTURE", "PAY_OUT");
+    }
+
+    @Test
+    void a_command_waits_for_an_approval_without_locking_what_the_approval_needs() {
+        UUID workOrder = suspendedCapture();
+        UUID proposal = UUID.fromString(propose(ALICE, workOrder, "PAY_OUT"));
+
+        CompletableFuture<?> command = transaction.execute(status -> {
+            proposals.lock(workOrder, proposal);
+            var waiting = CompletableFuture.runAsync(() -> poll(resolve(workOrder, about, "PAY_OUT")));
+            await().pollInSameThread()
+                    .until(() -> jdbc.sql(
+                                    "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))")
+                            .query(Boolean.class)
+                            .single());
+            assertThat(jdbc.sql("select id from work_orders where id = ? for update skip locked")
+                            .param(workOrder)
+                            .query(UUID.class)
+                            .list())
+                    .containsExactly(workOrder);
+            return waiting;
+        });
+
+        assertThat(command).succeedsWithin(Duration.ofSeconds(30));
     }
 
     @Test

@@ -142,8 +142,11 @@ public final class Proposals {
                 .findFirst();
     }
 
-    /** An advisory lock, because the work order may not be stored yet. */
-    private void lock(UUID id) {
+    /**
+     * Locks the proposals of a work order, which may not be stored yet. An approval takes this lock before any row, so a transaction
+     * that may propose must do the same.
+     */
+    public void lock(UUID id) {
         jdbc.queryForList("select pg_advisory_xact_lock(hashtextextended(?, 0))", "proposals/" + id);
     }
 
