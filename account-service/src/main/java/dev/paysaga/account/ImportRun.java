@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One import: stores the new lines of its statements, and counts them. The caller holds the source's lock. */
@@ -52,10 +53,11 @@ final class ImportRun {
                 : store.bankHistory(
                         source,
                         file.stream()
-                                .flatMap(statement -> statement.lines().stream())
+                                .flatMap(statement -> Stream.concat(statement.lines().stream(), statement.earlier().stream()))
                                 .map(Line::bookingDate)
                                 .collect(Collectors.toSet()));
-        for (SourceStatement statement : file) {
+        for (SourceStatement read : file) {
+            SourceStatement statement = history == null ? read : history.withBackdatedLines(read);
             BankHistory.Addition addition = history == null ? BankHistory.Addition.NONE : history.add(statement);
             insert(addition.entries());
             state(addition.balance());

@@ -61,6 +61,24 @@ public final class BankHistory {
     }
 
     /**
+     * An MT940 line may have only a value date, which can precede the source's start although the line was booked later. That is
+     * certain if the statement opens with the latest confirmed balance, and exactly these lines are missing.
+     *
+     * @return the statement to {@link #add}
+     */
+    public SourceStatement withBackdatedLines(SourceStatement statement) {
+        StatedBalance closing = statement.closing();
+        long earlier = sum(statement.earlier());
+        return closing != null
+                        && earlier != 0
+                        && !balances.isEmpty()
+                        && continues(statement, closing)
+                        && gap(closing, unknown(statement.lines())) == earlier
+                ? statement.withEarlierLines()
+                : statement;
+    }
+
+    /**
      * Adds a statement to this history.
      *
      * @throws Refusal if its closing balance shows a gap
@@ -75,15 +93,13 @@ public final class BankHistory {
             return Addition.NONE;
         }
         List<Line> unknown = unknown(statement.lines());
-        long gap = closing.amount() - Math.addExact(through(closing.date()), sum(unknown));
+        long gap = gap(closing, unknown);
         if (gap == 0) {
             backdated += closing.date().isBefore(latest) ? sum(unknown) : 0;
             return append(unknown, balance);
         }
         // A further statement of one day can repeat a date and amount of the previous one.
-        boolean continues =
-                Objects.equals(statement.opening(), total) && !closing.date().isBefore(latest);
-        if (continues && total + sum(statement.lines()) == closing.amount()) {
+        if (continues(statement, closing) && total + sum(statement.lines()) == closing.amount()) {
             return append(statement.lines(), balance);
         }
         if (unknown.isEmpty() && closings.contains(new Key(closing.date(), closing.amount()))) {
@@ -96,8 +112,20 @@ public final class BankHistory {
                         + source.name() + " and all lines through that date add up to "
                         + source.format(closing.amount() - gap)
                         + ": a gap of " + source.format(gap)
-                        + ". Import the missing statements first, or correct the opening balance.",
+                        + (balances.isEmpty() && gap == sum(statement.earlier())
+                                ? ". Its lines dated before the start, " + source.startDate()
+                                        + ", add up to that. Change the opening balance to "
+                                        + source.format(source.openingBalance() + gap) + ", so that it includes them."
+                                : ". Import the missing statements first, or correct the opening balance."),
                 gap);
+    }
+
+    private long gap(StatedBalance closing, List<Line> unknown) {
+        return closing.amount() - Math.addExact(through(closing.date()), sum(unknown));
+    }
+
+    private boolean continues(SourceStatement statement, StatedBalance closing) {
+        return Objects.equals(statement.opening(), total) && !closing.date().isBefore(latest);
     }
 
     /**

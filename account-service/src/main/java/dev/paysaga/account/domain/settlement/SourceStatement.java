@@ -9,20 +9,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A statement that belongs to a source, with only the lines since its start. Each line has a date.
  *
  * @param skipped the number of other lines
+ * @param earlier the skipped lines from before the start, dated at the statement's end
  */
 public record SourceStatement(
-        @Nullable Long opening, @Nullable StatedBalance closing, List<Line> lines, int skipped) {
+        @Nullable Long opening, @Nullable StatedBalance closing, List<Line> lines, int skipped, List<Line> earlier) {
 
     /** A later date is a mistake, and its balance would count as the latest one. */
     private static final int MAX_DAYS_AHEAD = 366;
 
     private static final int MAX_OTHER_ACCOUNTS = 100;
+
+    public SourceStatement(@Nullable Long opening, @Nullable StatedBalance closing, List<Line> lines, int skipped) {
+        this(opening, closing, lines, skipped, List.of());
+    }
 
     /** @param otherAccounts the first accounts and currencies whose statements were skipped */
     public record Selection(List<SourceStatement> statements, List<String> otherAccounts) {}
@@ -107,7 +113,16 @@ public record SourceStatement(
                 opening,
                 end.isBefore(source.startDate()) ? null : closing,
                 lines,
-                statement.skipped() + statement.lines().size() - lines.size());
+                statement.skipped() + statement.lines().size() - lines.size(),
+                statement.lines().stream()
+                        .filter(line -> line.bookingDate() instanceof LocalDate date && date.isBefore(source.startDate()))
+                        .map(line -> dated(end, line))
+                        .toList());
+    }
+
+    SourceStatement withEarlierLines() {
+        return new SourceStatement(
+                opening, closing, Stream.concat(lines.stream(), earlier.stream()).toList(), skipped - earlier.size());
     }
 
     private static @Nullable StatedBalance closing(
@@ -142,16 +157,11 @@ public record SourceStatement(
     /** A closing balance includes all lines of its statement, also those without a date or with a later value date. */
     private static Line notAfter(LocalDate end, Line line) {
         LocalDate date = line.bookingDate();
-        return date != null && !date.isAfter(end)
-                ? line
-                : new Line(
-                        end,
-                        line.amount(),
-                        line.fee(),
-                        line.id(),
-                        line.kind(),
-                        line.category(),
-                        line.details(),
-                        line.parts());
+        return date != null && !date.isAfter(end) ? line : dated(end, line);
+    }
+
+    private static Line dated(LocalDate date, Line line) {
+        return new Line(
+                date, line.amount(), line.fee(), line.id(), line.kind(), line.category(), line.details(), line.parts());
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -125,6 +126,35 @@ class BankHistoryTest {
         assertThat(selected.statements().getFirst().lines())
                 .extracting(Line::bookingDate)
                 .containsExactly(START.plusDays(1), START.plusDays(1));
+    }
+
+    @Test
+    void a_value_date_before_the_start_counts_once_the_opening_balance_is_confirmed() {
+        SourceStatement interest = selected(0, 3, line(-1, 7, "Interest"), line(3, 100, "One"));
+        assertThatThrownBy(() -> history.add(history.withBackdatedLines(interest)))
+                .hasMessageContaining("Change the opening balance to 0.07 EUR");
+        history.add(selected(0, 1));
+
+        assertThat(history.add(history.withBackdatedLines(interest)).entries())
+                .extracting(entry -> entry.line().bookingDate() + " " + entry.line().amount())
+                .containsExactly("2025-03-06 100", "2025-03-06 7");
+        assertThat(history.add(history.withBackdatedLines(interest)).entries()).isEmpty();
+    }
+
+    @Test
+    void a_statement_from_before_the_start_that_opens_with_the_latest_balance_doubles_nothing() {
+        history.add(selected(0, 1, line(1, 100, "One")));
+
+        SourceStatement longer = selected(100, 1, line(-1, -100, "Old"), line(1, 100, "One"));
+
+        assertThat(history.add(history.withBackdatedLines(longer)).entries()).isEmpty();
+    }
+
+    private static SourceStatement selected(long opening, int closingDay, Line... lines) {
+        long closing = opening + Stream.of(lines).mapToLong(Line::amount).sum();
+        var file = new Statement(
+                Statement.Format.MT940, "XX01", "EUR", opening, closing, START.plusDays(closingDay), 0, List.of(lines));
+        return SourceStatement.select(BANK, List.of(file), null, START).statements().getFirst();
     }
 
     @Test
