@@ -142,6 +142,7 @@ public final class SourceService {
         ledger.postOwn(after.openingTransfers(sources.update(after, actor), change), actor);
         checkOverlap(after);
         if (after.paysTo() instanceof String bank) {
+            lines.wakeUnprovenPayouts(after.name());
             lines.wake(bank);
         }
     }

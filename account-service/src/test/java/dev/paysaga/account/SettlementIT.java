@@ -255,6 +255,21 @@ class SettlementIT extends SettlementTestBase {
         matching.run();
         assertThat(values(proofOfSource(provider, ""), "unexplained", "inTransit", "unprovenPayouts"))
                 .isEqualTo("0 0 300");
+
+        imported(bank, "", mt940(1000, 10, 1300, "10 300 STRIPE"));
+        matching.run();
+        for (String text : List.of("stripe", "Stripe")) {
+            post(
+                            OPS,
+                            "/v1/statement-sources/" + provider + "/changes",
+                            "{'paysTo': '%s', 'payoutText': '%s'}".formatted(bank, text))
+                    .expectStatus()
+                    .isOk();
+            matching.run();
+        }
+        assertThat(values(proofOfSource(provider, ""), "unexplained", "inTransit", "unprovenPayouts"))
+                .isEqualTo("0 0 0");
+        assertThat(Stream.of("BANK", "EXTERNAL", "SUSPENSE").map(this::balance)).containsExactly(-1300L, 0L, 0L);
     }
 
     @Test

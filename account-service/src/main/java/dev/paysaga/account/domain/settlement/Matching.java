@@ -106,6 +106,8 @@ public final class Matching {
             }
             if (line.isUnmatched()) {
                 matching.match(bookings.current(line));
+            } else if (line.isUnprovenPayout() && source.paysTo() != null) {
+                matching.redirectPayout(line);
             }
         }
         matching.pairFailedRefunds(lines);
@@ -212,6 +214,12 @@ public final class Matching {
             }
             index(payout);
         }
+    }
+
+    /** Takes a payout back from EXTERNAL, now that a bank source can confirm it. */
+    private void redirectPayout(StatementLine line) {
+        bookings.post(Transfer.Kind.SETTLEMENT, line, "redirect", Account.external(source.currency()), -line.gross());
+        payOut(line);
     }
 
     /** A refund that fails while it is pending never reaches the ledger. */

@@ -46,6 +46,11 @@ public record StatementLine(
         return matchId == null && status != Status.MATCHED && status != Status.RESOLVED;
     }
 
+    /** Whether it is a payout that was posted to EXTERNAL, because its provider had no bank source. */
+    boolean isUnprovenPayout() {
+        return status == Status.MATCHED && matchId == null;
+    }
+
     /** Whether the provider's state of its payment can complete it, or explain why it has no transfer yet. */
     public boolean needsSnapshot() {
         return kind == Line.Kind.REFUND
