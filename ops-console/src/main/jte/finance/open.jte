@@ -23,7 +23,7 @@
 <tr>
 <td>@if(frame.mayAct())<input type="checkbox" name="${item.type()}" value="${item.id().toString()}" form="match" aria-label="Select ${Text.words(item.type())} of ${amount}">@endif</td>
 <td class="id">${item.date().toString()}<br><small>${Text.count(item.ageDays(), "day")} old</small></td>
-<td>${item.isLine() && item.kind().equals("OTHER") ? "Line" : Text.words(item.kind())}@if(item.source() != null), <a href="${frame.root()}/finance/sources/${item.source()}">${item.source()}</a>@endif @template.part.id(frame = frame, id = item.id())<div class="more">${page.details(item)}</div></td>
+<td>${item.isLine() && item.kind().equals("OTHER") ? "Line" : Text.words(item.kind())}@if(item.source() != null), <a href="${frame.root()}/finance/sources/${item.source()}">${item.source()}</a>@endif<div class="more">${page.details(item)}</div><div>@template.part.id(frame = frame, id = item.id())</div></td>
 <td class="number">${item.isLine() ? amount : ""}</td>
 <td class="number">${item.isLine() ? "" : amount}</td>
 <td><span class="state ${item.status().equals("OVERDUE") ? "bad" : "warn"}">${Text.words(item.status())}</span>@if(item.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${item.workOrderId().toString()}">Work order</a></div>@endif</td>

@@ -57,7 +57,11 @@
 !{String currency = sums.currency();}
 <tr>
 <th scope="row">${currency}@if(sums.owed().signum() != 0 && page.sources().stream().noneMatch(source -> source.currency().equals(currency))) <span class="state warn">No source</span>@endif</th>
-<td class="number">${Amounts.format(sums.cash(), currency)}@if(sums.cashWithoutSource().signum() != 0)<div><span class="state warn">${Amounts.format(sums.cashWithoutSource(), currency)} without a source</span></div>@endif</td>
+<td class="number">${Amounts.format(sums.cash(), currency)}
+@for(var missing : sums.missingSources())
+<div><span class="state warn">${Amounts.format(missing.cash(), currency)} without a source</span>@if(frame.mayAct()) <a href="${frame.root()}/finance/sources?type=PROVIDER&amp;currency=${currency}&amp;startDate=${missing.startDate().toString()}&amp;providerAccountId=${missing.providerAccountId()}#source">Create it</a>@endif</div>
+@endfor
+</td>
 @template.finance.amount(value = sums.owed(), currency = currency)
 <td class="number"><span class="${sums.suspense().signum() == 0 ? null : "state warn"}">${Amounts.format(sums.suspense(), currency)}</span></td>
 @template.finance.amount(value = sums.surplus(), currency = currency)
@@ -69,6 +73,6 @@
 </tbody>
 </table>
 </div>
-<p class="more">Merchants' balances are gross of fees and payouts, so the surplus is meaningful only if one business owns all sources.</p>
+<p class="more">Merchants' balances are gross of fees and payouts, so the surplus is meaningful only if one business owns all sources. Fees, unproven payouts and deposits that no statement has confirmed lower it.</p>
 @endif
 `)

@@ -53,7 +53,8 @@ final class ImportRun {
                 : store.bankHistory(
                         source,
                         file.stream()
-                                .flatMap(statement -> Stream.concat(statement.lines().stream(), statement.earlier().stream()))
+                                .flatMap(statement ->
+                                        Stream.concat(statement.lines().stream(), statement.earlier().stream()))
                                 .map(Line::bookingDate)
                                 .collect(Collectors.toSet()));
         for (SourceStatement read : file) {

@@ -23,4 +23,9 @@ public enum AccountRole {
     public String key(String holder, String currency) {
         return Account.key(Account.SYSTEM, this + "-" + holder + "-" + currency);
     }
+
+    /** The source's name or the provider account's id in a key of this role. */
+    public String holder(String key) {
+        return key.substring(Account.key(Account.SYSTEM, this + "-").length(), key.lastIndexOf('-'));
+    }
 }

@@ -132,8 +132,9 @@ public final class LineStore {
 
     /** Has the payouts of a provider matched again that were posted while it had no bank source. */
     public void wakeUnprovenPayouts(String source) {
-        jdbc.sql("update statement_lines set due_at = imported_at where source = ? and kind in (%s, %s) and match_id is null"
-                        .formatted(text(Line.Kind.PAYOUT), text(Line.Kind.PAYOUT_REVERSAL)))
+        jdbc.sql(
+                        "update statement_lines set due_at = imported_at where source = ? and kind in (%s, %s) and match_id is null"
+                                .formatted(text(Line.Kind.PAYOUT), text(Line.Kind.PAYOUT_REVERSAL)))
                 .param(source)
                 .update();
     }

@@ -124,13 +124,22 @@ public final class ProofStore {
                 .list();
         Map<String, BigInteger> posted =
                 ledger.posted(own.stream().map(Account::key).toList());
+        var since = new HashMap<String, LocalDate>();
+        jdbc.sql("""
+                select account_key, (coalesce((select created_at from transfers where debit_account = a.account_key order by tx, seq limit 1),
+                                              now()) at time zone 'UTC')::date
+                from accounts a where merchant_id = ?
+                """).param(Account.SYSTEM).query(row -> {
+            since.put(row.getString(1), row.getObject(2, LocalDate.class));
+        });
         return new CashPosition(own.stream()
                 .map(account -> new CashPosition.OwnAccount(
                         account.key(),
                         account.currency(),
                         posted.getOrDefault(account.key(), BigInteger.ZERO)
                                 .add(later.gains().getOrDefault(account.key(), BigInteger.ZERO))
-                                .negate()))
+                                .negate(),
+                        Objects.requireNonNull(since.get(account.key()))))
                 .toList());
     }
 

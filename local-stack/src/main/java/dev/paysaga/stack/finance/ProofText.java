@@ -2,8 +2,10 @@ package dev.paysaga.stack.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.stack.processes.Layout;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Locale;
 
 /** The proof of cash for the terminal. */
 public final class ProofText {
@@ -48,7 +50,12 @@ public final class ProofText {
         }
         rowUnlessZero("Fees paid", source, "fees", out);
         rowUnlessZero("Payouts in transit", source, "inTransit", out);
-        warn(source, "unprovenPayouts", "was paid to a bank without a source", out);
+        warn(
+                source,
+                "unprovenPayouts",
+                "was paid to a bank without a source. Create one, then run: " + Layout.command("sources change ")
+                        + source.path("source").asText() + " --pays-to NAME --payout-text TEXT",
+                out);
         if (source.path("statementMissing").asBoolean()) {
             out.println("!   A recent statement is missing.");
         }
@@ -64,11 +71,14 @@ public final class ProofText {
         row("- Owed to wallets and merchants", sums, "owed", out);
         row("- Suspense", sums, "suspense", out);
         row("= Surplus", sums, "surplus", out);
-        warn(sums, "cashWithoutSource", "is at providers without a source", out);
-        if (!withSource.contains(currency)) {
-            warn(sums, "owed", "is owed in a currency without a source", out);
+        if (sums.path("surplus").bigIntegerValue().signum() < 0) {
+            out.println("    Fees, unproven payouts and deposits that no statement has confirmed lower the surplus.");
         }
-        warn(sums, "suspense", "is in suspense", out);
+        sums.path("missingSources").forEach(missing -> printMissing(missing, currency, out));
+        if (!withSource.contains(currency)) {
+            warn(sums, "owed", "is owed in a currency without a source.", out);
+        }
+        warn(sums, "suspense", "is in suspense.", out);
         JsonNode items = sums.path("openItems");
         if (!items.isEmpty()) {
             out.println("    Open items: " + sums.path("openCount")
@@ -91,9 +101,25 @@ public final class ProofText {
         }
     }
 
+    private static void printMissing(JsonNode missing, String currency, PrintStream out) {
+        String id = missing.path("providerAccountId").asText();
+        String name = ("stripe-" + id.substring(id.lastIndexOf('-') + 1) + "-" + currency).toLowerCase(Locale.ROOT);
+        out.printf(
+                "!   %s is at a provider account without a source. Create one, and fetch its transactions:%n",
+                Amounts.format(missing.path("cash").bigIntegerValue(), currency));
+        out.printf(
+                "      %s %s --type provider --currency %s --start %s --provider-account %s%n",
+                Layout.command("sources create"),
+                name,
+                currency,
+                missing.path("startDate").asText(),
+                id);
+        out.println("      " + Layout.command("statements fetch --source " + name));
+    }
+
     private static void warn(JsonNode owner, String member, String text, PrintStream out) {
         if (!isZero(owner, member)) {
-            out.println("!   " + amount(owner, member) + " " + text + ".");
+            out.println("!   " + amount(owner, member) + " " + text);
         }
     }
 

@@ -34,11 +34,13 @@ public record ProofItem(@Nullable LocalDate date, boolean proven, List<Source> s
             BigInteger owed,
             BigInteger suspense,
             BigInteger surplus,
-            BigInteger cashWithoutSource,
+            List<MissingSource> missingSources,
             long openCount,
             long suspendedCount,
             long overdueCount,
             List<OpenItem> openItems) {}
+
+    public record MissingSource(String providerAccountId, LocalDate startDate, BigInteger cash) {}
 
     /** @param type LINE or TRANSFER */
     public record OpenItem(

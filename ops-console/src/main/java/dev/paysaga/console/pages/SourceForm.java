@@ -13,9 +13,15 @@ import java.util.stream.Stream;
 /** What an operator entered to create or change a source. account-service checks the values. */
 public record SourceForm(Map<String, String> fields) {
 
-    static final SourceForm EMPTY = new SourceForm(Map.of("type", "BANK", "timeZone", "UTC"));
-
     private static final List<String> CHANGEABLE = List.of("mapping", "payoutText", "paysTo");
+
+    /** The form for a new source. A link from the proof of cash fills in what the ledger knows. */
+    static SourceForm suggesting(Map<String, String> query) {
+        var fields = new HashMap<>(query);
+        fields.keySet().retainAll(List.of("type", "currency", "startDate", "providerAccountId"));
+        fields.put("timeZone", "UTC");
+        return new SourceForm(fields);
+    }
 
     static SourceForm of(SourceItem source) {
         var fields = new HashMap<String, String>();

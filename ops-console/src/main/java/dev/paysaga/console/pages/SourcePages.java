@@ -70,8 +70,8 @@ public class SourcePages {
             @Nullable String problem) {}
 
     @GetMapping
-    View list() {
-        return list(HttpStatus.OK, SourceForm.EMPTY, null);
+    View list(@RequestParam Map<String, String> suggested) {
+        return list(HttpStatus.OK, SourceForm.suggesting(suggested), null);
     }
 
     private View list(HttpStatus status, SourceForm form, @Nullable String problem) {

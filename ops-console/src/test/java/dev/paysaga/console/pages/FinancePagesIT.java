@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,19 @@ class FinancePagesIT extends LedgerServer {
                         "in transit 200.00 EUR",
                         "939.07 EUR",
                         "1 overdue");
+    }
+
+    @Test
+    void money_without_a_source_links_to_a_filled_in_form() throws Exception {
+        Matcher link = Pattern.compile("5.00 EUR without a source</span> <a href=\"[^\"]*(/finance/[^#]+)")
+                .matcher(page("/finance"));
+
+        assertThat(link.find()).isTrue();
+        assertThat(page(link.group(1).replace("&amp;", "&")))
+                .contains(
+                        "value=\"PROVIDER\" selected",
+                        "value=\"2025-12-23\"",
+                        "value=\"018f0000-0000-7000-8000-00000000000b\"");
     }
 
     @Test

@@ -3,10 +3,12 @@ package dev.paysaga.account.domain.settlement;
 import dev.paysaga.account.domain.Account;
 import dev.paysaga.account.domain.AccountRole;
 import dev.paysaga.account.domain.settlement.ProofOfCash.CurrencyProof;
+import dev.paysaga.account.domain.settlement.ProofOfCash.MissingSource;
 import dev.paysaga.account.domain.settlement.ProofOfCash.SourceProof;
 import dev.paysaga.account.domain.settlement.ProofOfCash.Status;
 import java.math.BigInteger;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +26,11 @@ public record CashPosition(List<OwnAccount> own) {
     /** After so many days without a new balance, a statement is missing. */
     public static final int DAYS_BETWEEN_STATEMENTS = 5;
 
-    /** @param balance debits less credits, so cash is positive */
-    public record OwnAccount(String key, String currency, BigInteger balance) {}
+    /**
+     * @param balance debits less credits, so cash is positive
+     * @param since the day of its first debit, in UTC
+     */
+    public record OwnAccount(String key, String currency, BigInteger balance, LocalDate since) {}
 
     /** How a source's lines and transfers stand relative to its latest stated balance. See {@link SourceProof}. */
     public record SourceItems(
@@ -103,15 +108,23 @@ public record CashPosition(List<OwnAccount> own) {
                 account -> AccountRole.of(account.key()) instanceof AccountRole role && role != AccountRole.FEES));
         BigInteger owed = sum(inCurrency);
         BigInteger suspense = balance(Account.suspense(currency)).negate();
-        BigInteger withoutSource = sum(inCurrency.and(account -> AccountRole.of(account.key()) == AccountRole.CLEARING
-                && sources.stream().noneMatch(source -> source.account().equals(account.key()))));
+        List<MissingSource> missing = own.stream()
+                .filter(inCurrency)
+                .filter(account -> AccountRole.of(account.key()) == AccountRole.CLEARING
+                        && account.balance().signum() != 0
+                        && sources.stream().noneMatch(source -> source.account().equals(account.key())))
+                .map(account -> new MissingSource(
+                        AccountRole.CLEARING.holder(account.key()), account.since(), account.balance()))
+                .sorted(Comparator.comparing(MissingSource::providerAccountId))
+                .toList();
         return new CurrencyProof(
                 currency,
                 cash,
                 owed,
                 suspense,
                 cash.subtract(owed).subtract(suspense),
-                withoutSource,
+                missing.stream().map(MissingSource::cash).reduce(BigInteger.ZERO, BigInteger::add),
+                missing,
                 open.open(),
                 open.suspended(),
                 open.overdue(),
@@ -134,7 +147,7 @@ public record CashPosition(List<OwnAccount> own) {
                 || sources.stream().anyMatch(source -> source.currency().equals(proof.currency()));
         return covered
                 && proof.suspense().signum() == 0
-                && proof.cashWithoutSource().signum() == 0
+                && proof.missingSources().isEmpty()
                 && proof.suspendedCount() == 0
                 && proof.overdueCount() == 0;
     }

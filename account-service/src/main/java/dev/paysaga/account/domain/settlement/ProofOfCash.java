@@ -51,6 +51,7 @@ public record ProofOfCash(
      * @param owed to wallets and merchants
      * @param surplus cash - owed - suspense
      * @param cashWithoutSource the part of cash at providers that have no source
+     * @param missingSources the provider accounts that hold {@code cashWithoutSource}
      * @param openItems the first 200: suspended and overdue ones first, then by age
      */
     public record CurrencyProof(
@@ -60,10 +61,14 @@ public record ProofOfCash(
             BigInteger suspense,
             BigInteger surplus,
             BigInteger cashWithoutSource,
+            List<MissingSource> missingSources,
             long openCount,
             long suspendedCount,
             long overdueCount,
             List<OpenItem> openItems) {}
+
+    /** @param startDate the day of its first charge, in UTC */
+    public record MissingSource(String providerAccountId, LocalDate startDate, BigInteger cash) {}
 
     /**
      * @param type LINE or TRANSFER

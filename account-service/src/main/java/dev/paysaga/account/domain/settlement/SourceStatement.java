@@ -115,14 +115,18 @@ public record SourceStatement(
                 lines,
                 statement.skipped() + statement.lines().size() - lines.size(),
                 statement.lines().stream()
-                        .filter(line -> line.bookingDate() instanceof LocalDate date && date.isBefore(source.startDate()))
+                        .filter(line ->
+                                line.bookingDate() instanceof LocalDate date && date.isBefore(source.startDate()))
                         .map(line -> dated(end, line))
                         .toList());
     }
 
     SourceStatement withEarlierLines() {
         return new SourceStatement(
-                opening, closing, Stream.concat(lines.stream(), earlier.stream()).toList(), skipped - earlier.size());
+                opening,
+                closing,
+                Stream.concat(lines.stream(), earlier.stream()).toList(),
+                skipped - earlier.size());
     }
 
     private static @Nullable StatedBalance closing(

@@ -136,7 +136,8 @@ class BankHistoryTest {
         history.add(selected(0, 1));
 
         assertThat(history.add(history.withBackdatedLines(interest)).entries())
-                .extracting(entry -> entry.line().bookingDate() + " " + entry.line().amount())
+                .extracting(
+                        entry -> entry.line().bookingDate() + " " + entry.line().amount())
                 .containsExactly("2025-03-06 100", "2025-03-06 7");
         assertThat(history.add(history.withBackdatedLines(interest)).entries()).isEmpty();
     }
@@ -154,7 +155,9 @@ class BankHistoryTest {
         long closing = opening + Stream.of(lines).mapToLong(Line::amount).sum();
         var file = new Statement(
                 Statement.Format.MT940, "XX01", "EUR", opening, closing, START.plusDays(closingDay), 0, List.of(lines));
-        return SourceStatement.select(BANK, List.of(file), null, START).statements().getFirst();
+        return SourceStatement.select(BANK, List.of(file), null, START)
+                .statements()
+                .getFirst();
     }
 
     @Test

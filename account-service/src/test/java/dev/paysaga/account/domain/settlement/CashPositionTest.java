@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,8 +36,8 @@ class CashPositionTest {
     void the_cash_is_proven_only_if_nothing_is_open_to_doubt(
             @Nullable Long stated, long pending, boolean missing, long overdue, String further, boolean proven) {
         var position = new CashPosition(List.of(
-                new CashPosition.OwnAccount(BANK.account(), "EUR", BigInteger.valueOf(500)),
-                new CashPosition.OwnAccount(further, further.substring(further.length() - 3), BigInteger.TEN)));
+                new CashPosition.OwnAccount(BANK.account(), "EUR", BigInteger.valueOf(500), DAY),
+                new CashPosition.OwnAccount(further, further.substring(further.length() - 3), BigInteger.TEN, DAY)));
         BigInteger none = BigInteger.ZERO;
 
         ProofOfCash proof = position.prove(
@@ -46,5 +47,26 @@ class CashPositionTest {
                 Map.of("EUR", new OpenItems(1, 0, overdue, List.of())));
 
         assertThat(proof.proven()).isEqualTo(proven);
+    }
+
+    @Test
+    void provider_accounts_without_a_source_are_named_even_if_their_balances_cancel_out() {
+        var position = new CashPosition(List.of(
+                new CashPosition.OwnAccount("~/CLEARING-a-1-EUR", "EUR", BigInteger.TEN, DAY),
+                new CashPosition.OwnAccount("~/CLEARING-b-2-EUR", "EUR", BigInteger.TEN.negate(), DAY),
+                new CashPosition.OwnAccount("~/CLEARING-c-3-EUR", "EUR", BigInteger.ZERO, DAY)));
+        BigInteger none = BigInteger.ZERO;
+
+        ProofOfCash proof = position.prove(
+                null,
+                List.of(BANK),
+                Map.of("main", new SourceItems("main", DAY, 0L, none, none, none, none, 0, false)),
+                Map.of());
+
+        assertThat(proof.proven()).isFalse();
+        assertThat(proof.currencies().getFirst().missingSources())
+                .containsExactly(
+                        new ProofOfCash.MissingSource("a-1", DAY, BigInteger.TEN),
+                        new ProofOfCash.MissingSource("b-2", DAY, BigInteger.TEN.negate()));
     }
 }
