@@ -13,8 +13,7 @@ class WholeReadmeIT {
 
     @Test
     void after_the_demo_every_command_works_as_printed() throws IOException {
-        // Orders must not time out while a killed process restarts.
-        var paysaga = new CommandLine("readme").sharingClasses().with("ORDER_DEADLINES_UNCONFIRMED", "5m");
+        var paysaga = new CommandLine("readme").sharingClasses();
         List<List<String>> commands = Readme.commands();
         assertThat(commands.getFirst()).containsExactly("demo");
         paysaga.stack().clear();
