@@ -123,7 +123,6 @@ public record CashPosition(List<OwnAccount> own) {
                 owed,
                 suspense,
                 cash.subtract(owed).subtract(suspense),
-                missing.stream().map(MissingSource::cash).reduce(BigInteger.ZERO, BigInteger::add),
                 missing,
                 open.open(),
                 open.suspended(),

@@ -50,8 +50,7 @@ public record ProofOfCash(
      * @param cash at banks, at providers and in transit, according to the ledger
      * @param owed to wallets and merchants
      * @param surplus cash - owed - suspense
-     * @param cashWithoutSource the part of cash at providers that have no source
-     * @param missingSources the provider accounts that hold {@code cashWithoutSource}
+     * @param missingSources the provider accounts that hold cash and have no source
      * @param openItems the first 200: suspended and overdue ones first, then by age
      */
     public record CurrencyProof(
@@ -60,7 +59,6 @@ public record ProofOfCash(
             BigInteger owed,
             BigInteger suspense,
             BigInteger surplus,
-            BigInteger cashWithoutSource,
             List<MissingSource> missingSources,
             long openCount,
             long suspendedCount,
