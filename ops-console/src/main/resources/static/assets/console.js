@@ -40,9 +40,11 @@ function showCopyButtons(root) {
 
 showCopyButtons(document);
 
-// A refresh replaces part of a page. It must not close what was opened, or scroll a table back.
+// A refresh replaces part of a page. It must not close what was opened, scroll a table back, or drop the keyboard focus.
+const identity = element => `${element.tagName} ${element.getAttribute('href') ?? element.ariaLabel ?? element.textContent}`;
 let opened = [];
 let scrolled = [];
+let focused = null;
 document.addEventListener('htmx:beforeSwap', event => {
     // A click is lost if its button is replaced between press and release.
     if (event.target.matches(':active')) {
@@ -50,12 +52,15 @@ document.addEventListener('htmx:beforeSwap', event => {
     }
     opened = [...event.target.querySelectorAll('details[open]')].map(details => details.id);
     scrolled = [...event.target.querySelectorAll('.scroll')].map(table => table.scrollLeft);
+    focused = event.target.contains(document.activeElement) ? identity(document.activeElement) : null;
 });
 document.addEventListener('htmx:afterSwap', event => {
     event.target.querySelectorAll('details').forEach(details => details.open = opened.includes(details.id));
     event.target.querySelectorAll('.scroll').forEach((table, i) => table.scrollLeft = scrolled[i] ?? 0);
     showTimes(event.target);
     showCopyButtons(event.target);
+    [...event.target.querySelectorAll('a, button, summary, [tabindex]')]
+        .find(element => identity(element) === focused)?.focus({preventScroll: true});
 });
 if (navigator.clipboard) {
     document.addEventListener('click', async event => {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 
 /** What people do with the pages in a browser, with the keyboard alone. */
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
@@ -64,6 +65,42 @@ class BrowserIT extends PagesInBrowser {
                                         "return getComputedStyle(document.querySelector('svg.saga .awaited line')).strokeDasharray"))
                 .isEqualTo("6px, 5px");
         assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
+    void a_refresh_between_press_and_release_does_not_swallow_the_click() {
+        UUID id = fill().order();
+        browser.driver().get(address("/"));
+        awaitRefresh();
+
+        new Actions(browser.driver())
+                .clickAndHold(await("a.open[href$='" + id + "']"))
+                .perform();
+        awaitRefresh();
+        new Actions(browser.driver()).release().perform();
+
+        await("#standing");
+        assertThat(browser.driver().getCurrentUrl()).endsWith("/orders/" + id);
+    }
+
+    @Test
+    void a_refresh_keeps_the_keyboard_focus_on_its_row() {
+        fill();
+        browser.driver().get(address("/"));
+        awaitRefresh();
+        body().sendKeys("j", "j");
+        String row = browser.driver().switchTo().activeElement().getDomAttribute("href");
+
+        awaitRefresh();
+
+        assertThat(row).contains("/orders/");
+        assertThat(browser.driver().executeScript("return document.activeElement.getAttribute('href')"))
+                .isEqualTo(row);
+    }
+
+    private static void awaitRefresh() {
+        browser.driver()
+                .executeAsyncScript("addEventListener('htmx:afterRequest', () => arguments[0](), {once: true})");
     }
 
     private static WebElement body() {
