@@ -4,6 +4,7 @@ import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.store.ActionStore;
 import dev.paysaga.console.store.RecordedAction;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -12,6 +13,9 @@ import tools.jackson.databind.JsonNode;
 /** Calls a service for an operator, and records who called, when, why, and with what outcome. */
 @Component
 public final class ActionService {
+
+    /** A service responds with these before it looks up the key, so they say nothing about an earlier call. */
+    private static final Set<Integer> BEFORE_THE_KEY = Set.of(401, 403, 408, 429);
 
     private final ActionStore actions;
     private final ServiceClient services;
@@ -50,8 +54,9 @@ public final class ActionService {
      * @throws IllegalArgumentException if the id belongs to another person's action
      */
     public RecordedAction execute(Command command, Operator operator) {
+        boolean retry = actions.find(command.id()).isPresent();
         record(command, operator, null);
-        return repeat(command.id(), operator);
+        return send(command.id(), operator, retry);
     }
 
     /** Records a command without calling the service yet. */
@@ -70,6 +75,11 @@ public final class ActionService {
 
     /** Sends an action again whose outcome is unknown. The service answers the same if it has done it. */
     public RecordedAction repeat(UUID id, Operator operator) {
+        return send(id, operator, true);
+    }
+
+    /** @param retry whether an earlier call may have reached the service */
+    RecordedAction send(UUID id, Operator operator, boolean retry) {
         RecordedAction action = actions.find(id).orElseThrow(() -> new IllegalArgumentException("no action " + id));
         if (!action.actor().equals(operator.subject())) {
             throw new IllegalArgumentException("action " + id + " belongs to another person");
@@ -79,7 +89,11 @@ public final class ActionService {
         }
         Reply<JsonNode> reply =
                 services.post(action.service(), action.path(), id.toString(), action.body(), operator.token());
-        actions.answer(id, reply.status(), reply.problem());
+        if (retry && BEFORE_THE_KEY.contains(reply.status())) {
+            actions.answer(id, 0, "rejected the retry: " + reply.problem());
+        } else {
+            actions.answer(id, reply.status(), reply.problem());
+        }
         return actions.find(id).orElseThrow();
     }
 }

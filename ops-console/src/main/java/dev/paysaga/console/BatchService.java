@@ -41,9 +41,10 @@ public final class BatchService implements DisposableBean {
         if (commands.size() > LONGEST) {
             throw new IllegalArgumentException("a batch has at most " + LONGEST + " actions");
         }
+        boolean retry = isKnown(batch);
         transaction.executeWithoutResult(
                 status -> commands.forEach(command -> actions.record(command, operator, batch)));
-        goOn(batch, operator);
+        threads.execute(() -> run(batch, operator, retry));
     }
 
     /** Whether this batch was started before: its form was sent twice. */
@@ -53,17 +54,17 @@ public final class BatchService implements DisposableBean {
 
     /** Sends those actions of a batch whose outcome is not known. The others stay as they are. */
     public void goOn(UUID batch, Operator operator) {
-        threads.execute(() -> run(batch, operator));
+        threads.execute(() -> run(batch, operator, true));
     }
 
-    private void run(UUID batch, Operator operator) {
+    private void run(UUID batch, Operator operator, boolean retry) {
         for (RecordedAction action : store.inBatch(batch)) {
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
             if (action.actor().equals(operator.subject())) {
                 try {
-                    actions.repeat(action.id(), operator);
+                    actions.send(action.id(), operator, retry);
                 } catch (RuntimeException e) {
                     log.warn(
                             "Could not carry out action {} of batch {}; its page offers to go on",

@@ -71,6 +71,12 @@ public record OrderItem(JsonNode order, List<JsonNode> refunds) {
                 .toList();
     }
 
+    /** Whether the refund with this number exists, so that a retry repeats it, or no refund was made since it got its number. */
+    public boolean mayRetryRefund(String number) {
+        return refunds.stream().anyMatch(refund -> text(refund, "refundNo").equals(number))
+                || number.equals(nextNumber(OrderAction.REFUND));
+    }
+
     /**
      * The number of the next capture or refund. It changes with each of them. Forms that were opened before share one number, so
      * order-service executes only one of them.

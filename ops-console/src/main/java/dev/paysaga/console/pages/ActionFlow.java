@@ -8,6 +8,7 @@ import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.store.ActionStore;
 import dev.paysaga.console.store.RecordedAction;
+import dev.paysaga.console.store.RecordedAction.Outcome;
 import dev.paysaga.saga.web.Problem;
 import java.util.List;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.view.RedirectView;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The steps around every button: read what it is about, execute its command, and show the outcome. */
 @Component
@@ -75,7 +77,34 @@ public final class ActionFlow {
 
     /** For a form that was submitted again: repeats the recorded call if its outcome is unknown. */
     View repeat(UUID key, String page) {
-        return outcome(actions.repeat(key, Operator.current()).id(), page);
+        retry(key);
+        return outcome(key, page);
+    }
+
+    /**
+     * Repeats the recorded call if its outcome is unknown.
+     *
+     * @throws Problem for a refund that was not made, if another one was made since: that one may be its replacement
+     */
+    void retry(UUID key) {
+        log.find(key).filter(action -> action.outcome() == Outcome.UNKNOWN).ifPresent(this::refuseOutdatedRefund);
+        actions.repeat(key, Operator.current());
+    }
+
+    private void refuseOutdatedRefund(RecordedAction action) {
+        UUID order = action.target();
+        if (order == null || !action.path().equals("v1/orders/" + order + "/refunds")) {
+            return;
+        }
+        String number =
+                JsonMapper.shared().readTree(action.body()).path("refundNo").asString();
+        if (!order(order).mayRetryRefund(number)) {
+            throw Problem.of(
+                    HttpStatus.CONFLICT,
+                    "order-changed",
+                    "Nothing was sent. This refund was not made, and the order has had another refund since."
+                            + " Check the order, and start a new refund if it is still due.");
+        }
     }
 
     private static View outcome(UUID done, String page) {

@@ -1,6 +1,5 @@
 package dev.paysaga.console.pages;
 
-import dev.paysaga.console.ActionService;
 import dev.paysaga.console.Operator;
 import dev.paysaga.console.pages.CsvFile.Part;
 import dev.paysaga.console.store.ActionStore;
@@ -28,12 +27,12 @@ public class ActionPages {
 
     private final Pages pages;
     private final ActionStore log;
-    private final ActionService actions;
+    private final ActionFlow flow;
 
-    ActionPages(Pages pages, ActionStore log, ActionService actions) {
+    ActionPages(Pages pages, ActionStore log, ActionFlow flow) {
         this.pages = pages;
         this.log = log;
-        this.actions = actions;
+        this.flow = flow;
     }
 
     /** The list; {@code next} is the cursor of the next page, or null. */
@@ -87,7 +86,7 @@ public class ActionPages {
     @PostMapping("/{id}")
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
     View repeat(@PathVariable UUID id) {
-        actions.repeat(id, Operator.current());
+        flow.retry(id);
         return new RedirectView("/actions", true);
     }
 }

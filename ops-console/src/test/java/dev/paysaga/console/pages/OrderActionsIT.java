@@ -30,6 +30,7 @@ class OrderActionsIT extends LedgerServer {
         browser = new PageClient(port, ROOT);
         browser.signIn(TestTokens.operatorToken("ops"));
         StubServices.POSTS.clear();
+        StubServices.STATUSES.clear();
         jdbc.update("delete from actions");
     }
 
@@ -100,6 +101,47 @@ class OrderActionsIT extends LedgerServer {
         assertThat(browser.submit(form, FORM, Map.of()).body())
                 .contains("is still processing this request")
                 .doesNotContain("Refused");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            403     | Refused. Nothing was changed.
+            503 401 | The outcome is unknown.
+            503 403 | The outcome is unknown.
+            503 429 | The outcome is unknown.
+            503 409 | Refused. Nothing was changed.
+            503 202 | Done.
+            """)
+    void a_retry_that_is_rejected_unread_leaves_the_outcome_unknown(String statuses, String outcome) throws Exception {
+        String review = reviewRefund();
+        String page = "";
+
+        for (String status : statuses.split(" ", -1)) {
+            StubServices.STATUSES.add(Integer.valueOf(status));
+            page = browser.submit(review, CONFIRM, Map.of()).body();
+        }
+
+        assertThat(page).contains("<strong>" + outcome + "</strong>");
+    }
+
+    /** The order has one refund, so {@code console-2} is next, and {@code console-1} is from before that refund. */
+    @ParameterizedTest
+    @CsvSource({"console-2, 200, 2", "R-1, 200, 2", "console-1, 409, 1"})
+    void a_refund_that_was_not_made_is_not_retried_after_another_refund(String number, int status, int posts)
+            throws Exception {
+        StubServices.STATUSES.add(503);
+        String unknown = browser.submit(reviewRefund(), CONFIRM, Map.of()).body();
+        jdbc.update("update actions set body = replace(body, 'console-2', ?)", number);
+
+        HttpResponse<String> retried = browser.submit(unknown, "Retry", Map.of());
+
+        assertThat(retried.statusCode()).isEqualTo(status);
+        assertThat(StubServices.POSTS).hasSize(posts);
+    }
+
+    private String reviewRefund() throws Exception {
+        return browser.submit(browser.get(REFUND).body(), FORM, Map.of("amount", "1.00"))
+                .body();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,6 +37,9 @@ final class StubServices {
     /** A POST about this order gets the response to a duplicate of a request that is in progress. */
     static final String BUSY = "018f0000-0000-7000-8000-000000000409";
 
+    /** The statuses of the next POSTs; 202 when it is empty. */
+    static final Queue<Integer> STATUSES = new ConcurrentLinkedQueue<>();
+
     private final HttpServer server;
 
     StubServices() throws IOException {
@@ -47,7 +51,8 @@ final class StubServices {
                 POSTS.add(uri + " " + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                 byte[] response = (uri.contains(BUSY) ? "{\"type\":\"urn:paysaga:problem:request-in-progress\"}" : "{}")
                         .getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(uri.contains(BUSY) ? 409 : 202, response.length);
+                exchange.sendResponseHeaders(
+                        uri.contains(BUSY) ? 409 : Objects.requireNonNullElse(STATUSES.poll(), 202), response.length);
                 exchange.getResponseBody().write(response);
                 exchange.close();
                 return;
