@@ -25,7 +25,9 @@ final class UpCommand extends PaysagaCommand {
     @Option(names = "--servers-only", description = "Start only databases, broker, registry and sandbox.")
     private boolean serversOnly;
 
-    @Option(names = "--no-shop", description = "Do not start the sample shop, which seeds the merchant acme.")
+    @Option(
+            names = "--no-shop",
+            description = "Run without the sample shop, which seeds the merchant acme. Stops it if it is running.")
     private boolean noShop;
 
     @Option(
@@ -55,6 +57,9 @@ final class UpCommand extends PaysagaCommand {
         }
         if (standbys != null) {
             stack.useStandbys(standbys);
+        }
+        if (noShop) {
+            stack.stop(Stack.SHOP);
         }
         stack.archivingClasses().up(replicas);
         Terminal.OUT.printf("The stack is up after %.1f s.%n%n", (System.nanoTime() - begin) / 1e9);

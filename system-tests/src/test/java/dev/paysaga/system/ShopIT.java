@@ -45,10 +45,11 @@ class ShopIT {
     }
 
     @Test
-    void a_restart_seeds_nothing_twice_and_up_prints_the_addresses() {
+    void no_shop_stops_it_and_the_next_up_seeds_nothing_twice_and_prints_the_addresses() {
         long money = wallet();
         long tea = acme.stock("tea").number("onHand");
-        stack.kill(Stack.SHOP);
+        assertThat(SharedStack.PAYSAGA.succeed("up", "--no-shop")).doesNotContain("Sample shop");
+        assertThat(stack.alive()).doesNotContain(Stack.SHOP);
 
         String output = SharedStack.PAYSAGA.succeed("up");
 
