@@ -2,7 +2,10 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.deque.html.axecore.results.Rule;
+import com.deque.html.axecore.selenium.AxeBuilder;
 import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testkit.browser.Browser.Theme;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +26,10 @@ class ApiReferencePageIT {
     @AutoClose
     private final Browser browser = Browser.start();
 
+    private final String base = "http://127.0.0.1:" + SharedStack.PAYSAGA.variable("PAYSAGA_ORDER_PORT");
+
     @Test
     void try_it_out_opens_an_account_and_the_page_loads_nothing_from_other_hosts() throws IOException {
-        String base = "http://127.0.0.1:" + SharedStack.PAYSAGA.variable("PAYSAGA_ORDER_PORT");
         String merchant = "m-" + UUID.randomUUID();
         String token = SharedStack.PAYSAGA.stack().secrets().token(merchant, merchant, List.of("accounts:write"));
 
@@ -51,6 +55,27 @@ class ApiReferencePageIT {
                 .isNotEmpty()
                 .allMatch(url -> url.toString().startsWith(base + "/"));
         assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
+    void the_page_follows_the_preferred_colors_and_has_no_accessibility_finding() throws IOException {
+        browser.driver().get(base + "/docs");
+        click(".opblock-post [data-path='/v1/orders']");
+        find(".responses-table");
+
+        for (Theme theme : Theme.values()) {
+            browser.prefer(theme);
+            find(theme == Theme.DARK ? "html.dark-mode" : "html:not(.dark-mode)");
+            screenshot("reference-" + theme);
+            assertThat(new AxeBuilder()
+                            .withTags(List.of("wcag2a", "wcag2aa"))
+                            .analyze(browser.driver())
+                            .getViolations())
+                    .as(theme.name())
+                    .flatExtracting(Rule::getNodes)
+                    .extracting(node -> node.getHtml() + ": " + node.getFailureSummary())
+                    .isEmpty();
+        }
     }
 
     private WebElement find(String selector) {
