@@ -35,6 +35,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.unit.DataSize;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /**
  * Sends requests to one service, each at most once. Each service has its own connections and permits, so that one that hangs
@@ -163,11 +164,20 @@ final class ServiceProxy extends AbstractProxyServlet {
             HttpServletRequest request, HttpServletResponse response, Response received) {
         for (HttpField header : received.getHeaders()) {
             if (!HOP_HEADERS.contains(header.getLowerCaseName())) {
-                String value = header.getValue();
-                response.addHeader(
-                        header.getName(), header.getHeader() == HttpHeader.LOCATION ? location(request, value) : value);
+                response.addHeader(header.getName(), translated(request, header));
             }
         }
+    }
+
+    /** Two headers can have the service's own address, which the caller cannot reach. */
+    private String translated(HttpServletRequest request, HttpField header) {
+        String value = header.getValue();
+        if (header.getHeader() == HttpHeader.WWW_AUTHENTICATE) {
+            String own =
+                    ServletUriComponentsBuilder.fromContextPath(request).build().toUriString();
+            return value.replace("\"" + base + "/", "\"" + own + "/");
+        }
+        return header.getHeader() == HttpHeader.LOCATION ? location(request, value) : value;
     }
 
     /** Replaces the service's context path with that of order-service. */

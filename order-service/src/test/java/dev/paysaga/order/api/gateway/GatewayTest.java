@@ -178,12 +178,18 @@ class GatewayTest {
     void context_paths_are_translated_in_both_directions() throws Exception {
         start("/pay", "/ledger/", LONG);
         handler = exchange -> {
+            String own = "http://" + exchange.getRequestHeaders().getFirst("Host") + "/ledger";
             exchange.getResponseHeaders().set("Location", "/ledger/v1/accounts/w");
+            exchange.getResponseHeaders()
+                    .set("WWW-Authenticate", "Bearer resource_metadata=\"" + own + "/.well-known/a\"");
             exchange.sendResponseHeaders(201, -1);
         };
 
-        assertThat(post("/pay/v1/accounts").join().headers().firstValue("Location"))
-                .hasValue("/pay/v1/accounts/w");
+        var response = post("/pay/v1/accounts").join();
+
+        assertThat(response.headers().firstValue("Location")).hasValue("/pay/v1/accounts/w");
+        assertThat(response.headers().firstValue("WWW-Authenticate"))
+                .hasValue("Bearer resource_metadata=\"" + response.uri().resolve("/pay/.well-known/a") + "\"");
         assertThat(received.getFirst().line()).isEqualTo("POST /ledger/v1/accounts");
     }
 
