@@ -9,7 +9,7 @@
 <div class="narrow">
   <h1>Order <span>${order.outTradeNo()}</span></h1>
   @if(earlier)
-  <p class="notice">You had already ordered this basket, with other items or another payment method. This is that order; no second one was placed.</p>
+  <p class="notice">You had already ordered this basket, with different items or a different payment method. This is that order; no second one was placed.</p>
   @endif
   <section class="card" id="progress" aria-live="polite" data-live>
     <span class="status" data-status="${order.status()}">${order.status()}</span>
@@ -19,6 +19,9 @@
     @endif
     @if(order.nextAction() != null)
     <a class="button" id="payment-page" href="${order.nextAction().url()}">Pay by card</a>
+    @endif
+    @if(order.refundable() > 0 && !webhooks.isEmpty() && webhooks.getLast().equals("order.refund_failed"))
+    <p class="notice">Your last refund failed. Please try again or contact us.</p>
     @endif
     @if(order.refundable() > 0)
     <form method="post" action="/refund" id="refund">

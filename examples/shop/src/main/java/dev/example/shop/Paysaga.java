@@ -42,7 +42,7 @@ public final class Paysaga {
         this.timeout = timeout;
     }
 
-    /** There was no final response in time. The request may or may not have taken effect. */
+    /** There was no final response in time, or the token was rejected. The request may or may not have taken effect. */
     public static final class Unavailable extends RuntimeException {
         Unavailable(String message) {
             super(message);
@@ -140,6 +140,11 @@ public final class Paysaga {
 
     private static JsonNode read(HttpResponse<String> response) throws IOException {
         JsonNode body = JSON.readTree(response.body());
+        if (response.statusCode() == 401 || response.statusCode() == 403) {
+            // Not the customer's mistake, and an earlier attempt may have taken effect.
+            throw new Unavailable(
+                    "Paysaga rejected the shop's token: " + body.path("detail").asText());
+        }
         if (response.statusCode() >= 300) {
             throw new Refused(body, response.statusCode());
         }

@@ -3,6 +3,7 @@ package dev.example.shop;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -20,10 +21,16 @@ public record Settings(InetSocketAddress address, URI publicUrl, String wallet, 
         String url = environment.getOrDefault("SHOP_URL", "http://127.0.0.1:" + port);
         return new Settings(
                 new InetSocketAddress(environment.getOrDefault("SHOP_ADDRESS", "127.0.0.1"), port),
-                URI.create(url.strip().replaceFirst("/$", "")),
+                origin(url),
                 environment.getOrDefault("SHOP_WALLET", "wallet-1"),
                 Path.of(environment.getOrDefault("SHOP_DATA", "shop-data")),
                 demo);
+    }
+
+    /** As browsers write it in the headers Origin and Host: in lower case, and without a default port. */
+    private static URI origin(String url) {
+        String origin = url.strip().toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+        return URI.create(origin.replaceFirst(origin.startsWith("https:") ? ":443$" : ":80$", ""));
     }
 
     /** @throws IllegalStateException if the variable is missing or blank */

@@ -19,6 +19,8 @@ import java.util.UUID;
 
 /** Verifies Paysaga's webhooks, and stores each once. The files stand in for a table with {@code webhook-id} as its primary key. */
 final class Webhooks {
+    private static final System.Logger LOG = System.getLogger(Webhooks.class.getName());
+
     private final String secret;
     private final Path folder;
 
@@ -34,25 +36,32 @@ final class Webhooks {
         } catch (WebhookVerificationException | EmptyWebhookSecretException e) {
             throw new Exchange.Failure(400, "The signature is not valid.");
         }
-        JsonNode orderId = Paysaga.JSON.readTree(exchange.body()).at("/data/orderId");
-        if (orderId.isTextual()) {
-            store(UUID.fromString(orderId.asText()), exchange.header("webhook-id"), exchange.body());
+        JsonNode webhook = Paysaga.JSON.readTree(exchange.body());
+        JsonNode orderId = webhook.at("/data/orderId");
+        if (orderId.isTextual()
+                && storeIfNew(UUID.fromString(orderId.asText()), exchange.header("webhook-id"), exchange.body())) {
+            // A real shop acts here, in the transaction that stores the id. It ships an order.paid if the order is
+            // still PAID.
+            LOG.log(System.Logger.Level.INFO, webhook.path("type").asText() + " for order " + orderId.asText());
         }
         // Only after it is stored: Paysaga retries until it gets a 2xx.
         exchange.respond(204, "text/plain", new byte[0]);
     }
 
-    /** A real shop queues the shipment of an {@code order.paid} here, in the transaction that stores the id. */
-    private void store(UUID orderId, String webhookId, String body) throws IOException {
-        Path ofOrder = Files.createDirectories(folder.resolve(orderId.toString()));
+    /** False for a repeated webhook, which has the same id and body. */
+    synchronized boolean storeIfNew(UUID orderId, String webhookId, String body) throws IOException {
+        Path file = Files.createDirectories(folder.resolve(orderId.toString()))
+                .resolve(URLEncoder.encode(webhookId, UTF_8) + ".json");
+        if (Files.exists(file)) {
+            return false;
+        }
         Path draft = Files.createTempFile(folder, "draft", null);
         Files.writeString(draft, body, StandardOpenOption.SYNC);
-        // A repeated webhook has the same id and body, and replaces its own file.
-        Files.move(
-                draft, ofOrder.resolve(URLEncoder.encode(webhookId, UTF_8) + ".json"), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        return true;
     }
 
-    /** The types of an order's webhooks, in the sequence of their events. They can arrive in another one. */
+    /** The types of an order's webhooks, in the sequence of their events. They can arrive out of order. */
     List<String> about(UUID orderId) throws IOException {
         Path ofOrder = folder.resolve(orderId.toString());
         var webhooks = new ArrayList<JsonNode>();

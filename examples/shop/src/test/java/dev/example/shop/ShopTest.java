@@ -22,8 +22,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,13 +174,8 @@ class ShopTest {
     })
     void a_webhook_is_stored_once_if_its_signature_is_valid(String what, String type, int age, int status, int stored)
             throws Exception {
-        String body = "{\"type\": \"order.paid\", \"data\": {\"orderId\": \"" + ORDER_ID + "\", \"sequence\": 1}}";
-        long time = Instant.now().getEpochSecond() - age;
-        String[] headers = {
-            "webhook-id", "w-1",
-            "webhook-timestamp", Long.toString(time),
-            "webhook-signature", new Webhook(SECRET).sign("w-1", time, body)
-        };
+        String body = webhook("order.paid", 1);
+        String[] headers = signed("w-1", body, age);
 
         for (int delivery = 0; delivery < 2; delivery++) {
             assertThat(post("/webhooks", body.replace("order.paid", type), headers)
@@ -185,6 +185,47 @@ class ShopTest {
         }
 
         assertThat(get(PAGE).body().split("Signature verified", -1)).hasSize(stored + 1);
+    }
+
+    @Test
+    void only_the_first_of_simultaneous_deliveries_is_new() {
+        var webhooks = new Webhooks(SECRET, folder);
+        Callable<Boolean> delivery = () -> webhooks.storeIfNew(UUID.fromString(ORDER_ID), "w-1", "{}");
+
+        try (var threads = Executors.newFixedThreadPool(8)) {
+            assertThat(Stream.generate(() -> threads.submit(delivery)).limit(8).toList())
+                    .map(Future::get)
+                    .containsOnlyOnce(true);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"order.refund_failed, order.refunded, false", "order.refunded, order.refund_failed, true"})
+    void the_page_says_if_the_latest_refund_failed(String earlier, String later, boolean failed) throws Exception {
+        post("/webhooks", webhook(later, 3), signed("w-3", webhook(later, 3), 0));
+        post("/webhooks", webhook(earlier, 2), signed("w-2", webhook(earlier, 2), 0));
+
+        assertThat(get(PAGE).body().contains("Your last refund failed")).isEqualTo(failed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, 503", "403, 503", "400, 422"})
+    void a_rejected_token_is_not_reported_as_the_customers_mistake(int refusal, int status) throws Exception {
+        replies.add(problem(refusal, "any"));
+
+        assertThat(post("/checkout", CHECKOUT).statusCode()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://shop.example:443/, https://shop.example",
+        "' HTTP://Shop.Example:80', http://shop.example",
+        "https://shop.example:80,   https://shop.example:80",
+        "http://shop.example:8080/, http://shop.example:8080"
+    })
+    void the_public_url_is_written_as_browsers_send_it(String configured, String origin) {
+        assertThat(Settings.from(Map.of("SHOP_URL", configured), false).publicUrl())
+                .hasToString(origin);
     }
 
     @ParameterizedTest
@@ -245,6 +286,20 @@ class ShopTest {
     @CsvSource({"5, EUR, 0.05 EUR", "120000, EUR, '1,200.00 EUR'", "500, JPY, 500 JPY", "1234, KWD, 1.234 KWD"})
     void amounts_have_the_decimals_of_their_currency(long minorUnits, String currency, String text) {
         assertThat(Money.format(minorUnits, currency)).isEqualTo(text);
+    }
+
+    private static String webhook(String type, int sequence) {
+        return "{\"type\": \"%s\", \"data\": {\"orderId\": \"%s\", \"sequence\": %d}}"
+                .formatted(type, ORDER_ID, sequence);
+    }
+
+    private static String[] signed(String id, String body, int ageSeconds) throws Exception {
+        long time = Instant.now().getEpochSecond() - ageSeconds;
+        return new String[] {
+            "webhook-id", id,
+            "webhook-timestamp", Long.toString(time),
+            "webhook-signature", new Webhook(SECRET).sign(id, time, body)
+        };
     }
 
     private static Reply problem(int status, String type) {
