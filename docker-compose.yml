@@ -433,10 +433,13 @@ services:
       console: { condition: service_healthy }
       sandbox: { condition: service_healthy }
 
-  # Keeps traces in memory.
+  # Keeps the latest traces in memory. Its default of 100,000 would exceed the memory limit.
   jaeger:
     <<: *hardened
     image: jaegertracing/jaeger:2.10.0
+    command: ["--set=extensions.jaeger_storage.backends.some_storage.memory.max_traces=5000"]
+    environment:
+      GOMEMLIMIT: 400MiB
     profiles: [observability]
     networks: [bus]
     ports: ["127.0.0.1:${PAYSAGA_JAEGER_PORT:-16686}:16686"]
@@ -477,6 +480,7 @@ services:
       GF_AUTH_BASIC_ENABLED: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
+      GF_PLUGINS_PREINSTALL_DISABLED: "true"
     volumes:
       - grafana-settings:/etc/grafana/provisioning:ro
       - grafana:/var/lib/grafana

@@ -1,4 +1,4 @@
-# The merchants' base URL. It lists path prefixes instead of "/", so that order-service's routes for operators stay private.
+# The merchants' base URL. It lists path prefixes instead of "/", so that order-service's operator-only routes stay private.
 # Provider callbacks are signed, so the ingress controller must pass their bodies unchanged.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
