@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.testkit.browser.Browser;
 import dev.paysaga.testkit.browser.Browser.Theme;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -71,10 +72,18 @@ class BrowserIT extends PagesInBrowser {
     void a_refresh_between_press_and_release_does_not_swallow_the_click() {
         UUID id = fill().order();
         browser.driver().get(address("/"));
-        awaitRefresh();
+        await("a.open[href$='" + id + "']");
+        // By position, because a refresh can replace the element at any time.
+        List<?> center = (List<?>) browser.driver().executeScript("""
+                const link = document.querySelector(`a.open[href$='${arguments[0]}']`);
+                link.scrollIntoView({block: 'center'});
+                const box = link.getBoundingClientRect();
+                return [box.x + box.width / 2, box.y + box.height / 2];
+                """, id.toString());
 
         new Actions(browser.driver())
-                .clickAndHold(await("a.open[href$='" + id + "']"))
+                .moveToLocation(((Number) center.get(0)).intValue(), ((Number) center.get(1)).intValue())
+                .clickAndHold()
                 .perform();
         awaitRefresh();
         new Actions(browser.driver()).release().perform();
@@ -87,15 +96,17 @@ class BrowserIT extends PagesInBrowser {
     void a_refresh_keeps_the_keyboard_focus_on_its_row() {
         fill();
         browser.driver().get(address("/"));
-        awaitRefresh();
+        await("a.open");
         body().sendKeys("j", "j");
-        String row = browser.driver().switchTo().activeElement().getDomAttribute("href");
+        String row = focusedLink();
 
         awaitRefresh();
 
-        assertThat(row).contains("/orders/");
-        assertThat(browser.driver().executeScript("return document.activeElement.getAttribute('href')"))
-                .isEqualTo(row);
+        assertThat(row).contains("/orders/").isEqualTo(focusedLink());
+    }
+
+    private static String focusedLink() {
+        return String.valueOf(browser.driver().executeScript("return document.activeElement.href"));
     }
 
     private static void awaitRefresh() {
