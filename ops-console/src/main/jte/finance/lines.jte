@@ -10,16 +10,16 @@
 <div class="scroll" tabindex="0" role="region" aria-label="${caption}">
 <table>
 <caption>${caption}</caption>
-<thead><tr><th scope="col">Booked</th><th scope="col">Details</th><th scope="col" class="number">Net amount</th><th scope="col" class="number">Fee</th><th scope="col">Status</th></tr></thead>
+<thead><tr><th scope="col">Booked</th><th scope="col" class="number">Net amount</th><th scope="col" class="number">Fee</th><th scope="col">Status</th><th scope="col">Details</th></tr></thead>
 <tbody>
 @for(var line : lines)
 !{String status = line.status() == null ? "NEW" : line.status();}
 <tr>
 <td class="id">${line.bookingDate().toString()}</td>
-<td class="details">${line.kind().equals("OTHER") ? "" : Text.words(line.kind())} ${line.details()}</td>
 <td class="number">${Amounts.format(line.amount(), currency)}</td>
 <td class="number">${line.fee() == 0 ? "" : Amounts.format(line.fee(), currency)}</td>
 <td><span class="state ${status.equals("MATCHED") || status.equals("RESOLVED") ? "good" : "warn"}">${Text.words(status)}</span>@if(line.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${line.workOrderId().toString()}">Work order</a></div>@endif</td>
+<td class="details">${line.kind().equals("OTHER") ? "" : Text.words(line.kind())} ${line.details()}</td>
 </tr>
 @endfor
 </tbody>

@@ -16,16 +16,16 @@
 <div class="scroll" tabindex="0" role="region" aria-label="Open items in ${sums.currency()}">
 <table>
 <caption>${Text.count(sums.openCount(), "open item")} in ${sums.currency()}@if(sums.openCount() > sums.openItems().size()); the ${sums.openItems().size()} most urgent are shown@endif</caption>
-<thead><tr><th scope="col"><span class="hidden">Select</span></th><th scope="col">Date</th><th scope="col">Item</th><th scope="col" class="number">On a statement</th><th scope="col" class="number">In the ledger</th><th scope="col">Status</th></tr></thead>
+<thead><tr><th scope="col"><span class="hidden">Select</span></th><th scope="col" class="number">On a statement</th><th scope="col" class="number">In the ledger</th><th scope="col">Date</th><th scope="col">Item</th><th scope="col">Status</th></tr></thead>
 <tbody>
 @for(var item : sums.openItems())
 !{String amount = Amounts.format(item.amount(), sums.currency());}
 <tr>
 <td>@if(frame.mayAct())<input type="checkbox" name="${item.type()}" value="${item.id().toString()}" form="match" aria-label="Select ${Text.words(item.type())} of ${amount}">@endif</td>
-<td class="id">${item.date().toString()}<br><small>${Text.count(item.ageDays(), "day")} old</small></td>
-<td>${item.isLine() && item.kind().equals("OTHER") ? "Line" : Text.words(item.kind())}@if(item.source() != null), <a href="${frame.root()}/finance/sources/${item.source()}">${item.source()}</a>@endif<div class="more">${page.details(item)}</div><div>@template.part.id(frame = frame, id = item.id())</div></td>
 <td class="number">${item.isLine() ? amount : ""}</td>
 <td class="number">${item.isLine() ? "" : amount}</td>
+<td class="id">${item.date().toString()}<br><small>${Text.count(item.ageDays(), "day")} old</small></td>
+<td>${item.isLine() && item.kind().equals("OTHER") ? "Line" : Text.words(item.kind())}@if(item.source() != null), <a href="${frame.root()}/finance/sources/${item.source()}">${item.source()}</a>@endif<div class="more">${page.details(item)}</div><div>@template.part.id(frame = frame, id = item.id())</div></td>
 <td><span class="state ${item.status().equals("OVERDUE") ? "bad" : "warn"}">${Text.words(item.status())}</span>@if(item.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${item.workOrderId().toString()}">Work order</a></div>@endif</td>
 </tr>
 @endfor

@@ -9,16 +9,16 @@
 <div class="scroll" tabindex="0" role="region" aria-label="Orders">
 <table class="rows">
 <caption>${caption}</caption>
-<thead><tr><th scope="col">Placed</th><th scope="col">Order</th><th scope="col" class="number">Amount</th><th scope="col">Merchant</th><th scope="col">Payer</th><th scope="col">State</th><th scope="col">Updated</th></tr></thead>
+<thead><tr><th scope="col">Order</th><th scope="col">State</th><th scope="col" class="number">Amount</th><th scope="col">Placed</th><th scope="col">Merchant</th><th scope="col">Payer</th><th scope="col">Updated</th></tr></thead>
 <tbody>
 @for(var order : orders)
 <tr>
-<td>@template.part.time(at = order.placedAt())</td>
 <td><a class="open" href="${frame.root()}/orders/${order.orderId().toString()}">${order.outTradeNo() == null ? order.orderId().toString() : order.outTradeNo()}</a></td>
+<td><span class="state ${Text.tone(order)}" title="Latest event: ${order.lastEvent()}">${Text.state(order)}</span></td>
 <td class="number">@if(order.amount() != null && order.currency() != null)${Amounts.format(order.amount(), order.currency())}@endif</td>
+<td>@template.part.time(at = order.placedAt())</td>
 <td>${order.merchantId()}</td>
 <td>@if("".equals(order.payerAccountId()))<span class="more">by card</span>@else${order.payerAccountId()}@endif</td>
-<td><span class="state ${Text.tone(order)}" title="Latest event: ${order.lastEvent()}">${Text.state(order)}</span></td>
 <td class="more">@template.part.time(at = order.lastAt())</td>
 </tr>
 @endfor

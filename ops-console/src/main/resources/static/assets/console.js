@@ -148,7 +148,11 @@ function draw(chart) {
         // Labels only: the values under the pointer would move the page.
         legend: {live: false, show: labels.length > 1},
         axes: [{...axis, space: 80, values: (plot, seconds) => seconds.map(clock)}, {...axis, size: 60}],
-        scales: {y: {range: (plot, min, max) => [Math.min(0, min), Math.max(max * 1.1, 0) || 1]}},
+        scales: {
+            // At least a minute. Around a single sample, uPlot would show a whole day.
+            x: {range: [Math.min(times[0], times.at(-1) - 60), times.at(-1)]},
+            y: {range: (plot, min, max) => [Math.min(0, min), Math.max(max * 1.1, 0) || 1]},
+        },
         series: [{}, ...labels.map((label, i) =>
             ({label, stroke: COLORS[i % COLORS.length], width: 2, spanGaps: true, points: {show: times.length < 2}}))],
     }, [times, ...lines], chart);
