@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -24,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -221,10 +221,8 @@ public final class ServiceClient implements AutoCloseable {
         return switch (e) {
             case ConnectException refused -> "is down or cannot be reached";
             case HttpTimeoutException late -> "did not respond in time";
-            default ->
-                "did not respond: "
-                        + Objects.requireNonNullElse(
-                                e.getMessage(), e.getClass().getSimpleName());
+            case SSLException tls -> "failed the TLS connection: " + tls.getMessage();
+            default -> "closed the connection without a complete response";
         };
     }
 

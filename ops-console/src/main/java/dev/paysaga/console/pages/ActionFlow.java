@@ -65,6 +65,22 @@ public final class ActionFlow {
                 statement.path("refunds").valueStream().toList());
     }
 
+    /** As {@link #order}, for the check before a call. */
+    OrderItem orderBeforeCall(UUID id) {
+        try {
+            return order(id);
+        } catch (Problem problem) {
+            if (problem.getStatusCode().is4xxClientError()) {
+                throw problem;
+            }
+            throw Problem.of(
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    "item-unavailable",
+                    "This request was not sent, because order-service is unavailable."
+                            + " Reload this page to try again: the action takes effect at most once.");
+        }
+    }
+
     /** Whether a form with this key was submitted before. */
     boolean isKnown(UUID key) {
         return log.find(key).isPresent();
@@ -77,20 +93,21 @@ public final class ActionFlow {
 
     /** For a form that was submitted again: repeats the recorded call if its outcome is unknown. */
     View repeat(UUID key, String page) {
-        retry(key);
-        return outcome(key, page);
-    }
-
-    /**
-     * Repeats the recorded call if its outcome is unknown.
-     *
-     * @throws Problem for a refund that was not made, if another one was made since: that one may be its replacement
-     */
-    void retry(UUID key) {
         log.find(key).filter(action -> action.outcome() == Outcome.UNKNOWN).ifPresent(this::refuseOutdatedRefund);
-        actions.repeat(key, Operator.current());
+        return outcome(actions.repeat(key, Operator.current()).id(), page);
     }
 
+    /** For the button "Retry": leads back to the order for an action on one, and otherwise to the list of actions. */
+    View retry(UUID key) {
+        return repeat(
+                key,
+                log.find(key)
+                        .filter(action -> action.path().startsWith("v1/orders/" + action.target() + "/"))
+                        .map(action -> "/orders/" + action.target())
+                        .orElse("/actions"));
+    }
+
+    /** @throws Problem for a refund that was not made, if another one was made since: that one may be its replacement */
     private void refuseOutdatedRefund(RecordedAction action) {
         UUID order = action.target();
         if (order == null || !action.path().equals("v1/orders/" + order + "/refunds")) {
@@ -98,7 +115,7 @@ public final class ActionFlow {
         }
         String number =
                 JsonMapper.shared().readTree(action.body()).path("refundNo").asString();
-        if (!order(order).mayRetryRefund(number)) {
+        if (!orderBeforeCall(order).mayRetryRefund(number)) {
             throw Problem.of(
                     HttpStatus.CONFLICT,
                     "order-changed",

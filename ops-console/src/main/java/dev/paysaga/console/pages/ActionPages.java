@@ -15,7 +15,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.View;
-import org.springframework.web.servlet.view.RedirectView;
 
 /** Who did what with the web console, and with what outcome. */
 @Controller
@@ -86,7 +85,6 @@ public class ActionPages {
     @PostMapping("/{id}")
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
     View repeat(@PathVariable UUID id) {
-        flow.retry(id);
-        return new RedirectView("/actions", true);
+        return flow.retry(id);
     }
 }

@@ -81,7 +81,7 @@ public class OrderActionPages {
             @RequestParam(defaultValue = "") String note,
             @RequestParam(defaultValue = "") String confirmed) {
         // Read the order first: if an earlier click has changed it, that click is recorded by then.
-        OrderItem order = flow.order(id);
+        OrderItem order = flow.orderBeforeCall(id);
         if (flow.isKnown(key)) {
             return flow.repeat(key, "/orders/" + id);
         }

@@ -31,6 +31,7 @@ class OrderActionsIT extends LedgerServer {
         browser.signIn(TestTokens.operatorToken("ops"));
         StubServices.POSTS.clear();
         StubServices.STATUSES.clear();
+        StubServices.READ_STATUSES.clear();
         jdbc.update("delete from actions");
     }
 
@@ -136,7 +137,18 @@ class OrderActionsIT extends LedgerServer {
         HttpResponse<String> retried = browser.submit(unknown, "Retry", Map.of());
 
         assertThat(retried.statusCode()).isEqualTo(status);
+        assertThat(retried.body()).contains(status == 200 ? "<strong>Done.</strong>" : "Nothing was sent.");
         assertThat(StubServices.POSTS).hasSize(posts);
+    }
+
+    @Test
+    void a_confirmation_says_that_it_was_not_sent_if_the_order_cannot_be_read() throws Exception {
+        String review = reviewRefund();
+        StubServices.READ_STATUSES.add(503);
+
+        assertThat(browser.submit(review, CONFIRM, Map.of()).body()).contains("This request was not sent");
+        assertThat(StubServices.POSTS).isEmpty();
+        assertThat(browser.submit(review, CONFIRM, Map.of()).body()).contains("<strong>Done.</strong>");
     }
 
     private String reviewRefund() throws Exception {

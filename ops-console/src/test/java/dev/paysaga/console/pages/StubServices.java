@@ -40,6 +40,9 @@ final class StubServices {
     /** The statuses of the next POSTs; 202 when it is empty. */
     static final Queue<Integer> STATUSES = new ConcurrentLinkedQueue<>();
 
+    /** The statuses of the next reads of an order with its refunds; 200 when it is empty. */
+    static final Queue<Integer> READ_STATUSES = new ConcurrentLinkedQueue<>();
+
     private final HttpServer server;
 
     StubServices() throws IOException {
@@ -62,7 +65,10 @@ final class StubServices {
             byte[] body = StubCards.statement(exchange.getRequestURI())
                     .orElseGet(() -> answer(uri))
                     .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(unknown ? 400 : 200, body.length);
+            int status = uri.endsWith("sections=orders,refunds")
+                    ? Objects.requireNonNullElse(READ_STATUSES.poll(), 200)
+                    : 200;
+            exchange.sendResponseHeaders(unknown ? 400 : status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
