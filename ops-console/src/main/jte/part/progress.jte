@@ -34,6 +34,14 @@
 @endif
 </div>
 @endif
+@for(var payment : page.statement().rows("account", "cardPayments"))
+@for(var dispute : payment.path("snapshot").path("disputes"))
+!{String disputed = OrderStatement.text(payment.path("snapshot"), "currency");}
+@if(dispute.path("open").asBoolean(false) || OrderStatement.withdrawn(dispute) != 0)
+<div class="note warn"><p><strong>The payer disputed ${Amounts.format(dispute.path("amount").asLong(0), disputed)}.</strong> ${Text.words(OrderStatement.text(dispute, "status"))}; ${Amounts.format(OrderStatement.withdrawn(dispute), disputed)} withdrawn. The provider may refuse a refund.</p></div>
+@endif
+@endfor
+@endfor
 @template.part.missing(missing = page.missing())
 </div>
 <div class="order">

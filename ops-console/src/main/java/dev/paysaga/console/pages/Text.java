@@ -57,9 +57,12 @@ public final class Text {
 
     /** The state of an order in a list. */
     public static String state(SeenOrder order) {
-        return ListedState.after(order.lastEvent())
-                .map(state -> words(state.name()))
-                .orElse(order.lastEvent());
+        return ListedState.after(order.lastEvent()).map(Text::state).orElse(order.lastEvent());
+    }
+
+    /** A list cannot tell a full refund from a partial one, so it must not say "Refunded". */
+    public static String state(ListedState state) {
+        return state == ListedState.REFUNDED ? "Refund completed" : words(state.name());
     }
 
     /** The style class for that state. */
