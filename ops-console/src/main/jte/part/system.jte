@@ -23,7 +23,7 @@
 <span class="state bad">Down</span>
 @endif
 @for(String problem : instance.problems())
-<div class="more">${problem}</div>
+<div class="more problem">${problem}</div>
 @endfor
 </td>
 @if(page.isLocal())

@@ -45,6 +45,7 @@ const identity = element => `${element.tagName} ${element.getAttribute('href') ?
 let opened = [];
 let scrolled = [];
 let focused = null;
+let focusedRow = -1;
 document.addEventListener('htmx:beforeSwap', event => {
     // A click is lost if its button is replaced between press and release.
     if (event.target.matches(':active')) {
@@ -53,14 +54,16 @@ document.addEventListener('htmx:beforeSwap', event => {
     opened = [...event.target.querySelectorAll('details[open]')].map(details => details.id);
     scrolled = [...event.target.querySelectorAll('.scroll')].map(table => table.scrollLeft);
     focused = event.target.contains(document.activeElement) ? identity(document.activeElement) : null;
+    focusedRow = [...event.target.querySelectorAll('a.open')].indexOf(document.activeElement);
 });
 document.addEventListener('htmx:afterSwap', event => {
     event.target.querySelectorAll('details').forEach(details => details.open = opened.includes(details.id));
     event.target.querySelectorAll('.scroll').forEach((table, i) => table.scrollLeft = scrolled[i] ?? 0);
     showTimes(event.target);
     showCopyButtons(event.target);
-    [...event.target.querySelectorAll('a, button, summary, [tabindex]')]
-        .find(element => identity(element) === focused)?.focus({preventScroll: true});
+    const same = [...event.target.querySelectorAll('a, button, summary, [tabindex]')].find(element => identity(element) === focused);
+    // If its row has left the list, the row in its place gets the focus.
+    (same ?? event.target.querySelectorAll('a.open')[focusedRow])?.focus({preventScroll: true});
 });
 if (navigator.clipboard) {
     document.addEventListener('click', async event => {
@@ -149,8 +152,8 @@ function draw(chart) {
         legend: {live: false, show: labels.length > 1},
         axes: [{...axis, space: 80, values: (plot, seconds) => seconds.map(clock)}, {...axis, size: 60}],
         scales: {
-            // At least a minute. Around a single sample, uPlot would show a whole day.
-            x: {range: [Math.min(times[0], times.at(-1) - 60), times.at(-1)]},
+            // Around a single sample, uPlot would show a whole day.
+            x: times.length === 1 ? {range: [times[0] - 60, times[0]]} : {},
             y: {range: (plot, min, max) => [Math.min(0, min), Math.max(max * 1.1, 0) || 1]},
         },
         series: [{}, ...labels.map((label, i) =>

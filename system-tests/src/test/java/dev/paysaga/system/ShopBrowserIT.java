@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.support.ui.WebDriverWait;
@@ -49,6 +50,13 @@ class ShopBrowserIT {
         see("#account", "Healthy");
         click(By.id("account-button"));
         see("#account", "Down");
+        onPhone(
+                "shop-system-narrow",
+                () -> await("Start needs no scrolling", () -> {
+                    Rectangle start =
+                            driver.findElement(By.id("account-button")).getRect();
+                    return start.getX() + start.getWidth() < NARROW - 16;
+                }));
 
         driver.switchTo().window(shop);
         click(By.linkText("Shop"));
@@ -98,13 +106,19 @@ class ShopBrowserIT {
     /** Light on a wide screen, and dark on a narrow one. */
     private void inspect(String name) throws IOException {
         assertAccessible("shop-" + name + "-wide");
+        onPhone(
+                "shop-" + name + "-narrow",
+                () -> assertThat(driver.executeScript("return document.documentElement.scrollWidth"))
+                        .isEqualTo((long) NARROW));
+    }
+
+    private void onPhone(String name, Runnable check) throws IOException {
         browser.prefer(Browser.Theme.DARK);
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", NARROW, "height", 1800, "deviceScaleFactor", 1, "mobile", false));
-        assertAccessible("shop-" + name + "-narrow");
-        assertThat(driver.executeScript("return document.documentElement.scrollWidth"))
-                .isEqualTo((long) NARROW);
+        check.run();
+        assertAccessible(name);
         driver.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         browser.prefer(Browser.Theme.LIGHT);
     }

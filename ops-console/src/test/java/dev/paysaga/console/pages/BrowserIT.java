@@ -93,7 +93,7 @@ class BrowserIT extends PagesInBrowser {
     }
 
     @Test
-    void a_refresh_keeps_the_keyboard_focus_on_its_row() {
+    void a_refresh_keeps_the_keyboard_focus_on_its_row_or_the_row_in_its_place() {
         fill();
         browser.driver().get(address("/"));
         await("a.open");
@@ -103,6 +103,12 @@ class BrowserIT extends PagesInBrowser {
         awaitRefresh();
 
         assertThat(row).contains("/orders/").isEqualTo(focusedLink());
+
+        jdbc.update("update orders_seen set order_id = gen_random_uuid()");
+        awaitRefresh();
+        awaitRefresh();
+
+        assertThat(focusedLink()).contains("/orders/").isNotEqualTo(row);
     }
 
     private static String focusedLink() {
