@@ -21,7 +21,7 @@
     <a class="button" id="payment-page" href="${order.nextAction().url()}">Pay by card</a>
     @endif
     @if(order.refundable() > 0 && !webhooks.isEmpty() && webhooks.getLast().equals("order.refund_failed"))
-    <p class="notice">Your last refund failed. Please try again or contact us.</p>
+    <p class="notice">Your last refund failed. Please contact us.</p>
     @endif
     @if(order.refundable() > 0)
     <form method="post" action="/refund" id="refund">
