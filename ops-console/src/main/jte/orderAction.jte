@@ -26,7 +26,7 @@
 <form id="order-action" class="card" method="post" action="${frame.root()}/orders/${page.id().toString()}/${action.path()}">
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
-<input type="hidden" name="number" value="${order.nextNumber(action)}">
+<input type="hidden" name="number" value="${order.numbers(action).next()}">
 @if(action == OrderAction.CANCEL)
 <p>Releases the reserved stock and any held funds, and notifies the merchant. This cannot be undone.</p>
 @elseif(action == OrderAction.CAPTURE)

@@ -2,13 +2,12 @@ package dev.paysaga.console.client;
 
 import static dev.paysaga.console.client.OrderStatement.text;
 
+import dev.paysaga.console.domain.ActionNumbers;
 import dev.paysaga.console.domain.OrderAction;
 import dev.paysaga.events.Amounts;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** An order and its refunds, as rows of order-service's statement. */
@@ -71,25 +70,11 @@ public record OrderItem(JsonNode order, List<JsonNode> refunds) {
                 .toList();
     }
 
-    /** Whether the refund with this number exists, so that a retry repeats it, or no refund was made since it got its number. */
-    public boolean mayRetryRefund(String number) {
-        return refunds.stream().anyMatch(refund -> text(refund, "refundNo").equals(number))
-                || number.equals(nextNumber(OrderAction.REFUND));
-    }
-
-    /**
-     * The number of the next capture or refund. It changes with each of them. Forms that were opened before share one number, so
-     * order-service executes only one of them.
-     */
-    public String nextNumber(OrderAction action) {
-        Set<String> used = (action == OrderAction.REFUND
+    /** The numbers of its refunds for {@code REFUND}, and otherwise of its captures. */
+    public ActionNumbers numbers(OrderAction action) {
+        return new ActionNumbers((action == OrderAction.REFUND
                         ? refunds.stream().map(refund -> text(refund, "refundNo"))
                         : order.path("captures").valueStream().map(capture -> text(capture, "captureNo")))
-                .collect(Collectors.toUnmodifiableSet());
-        return IntStream.iterate(used.size() + 1, number -> number + 1)
-                .mapToObj(number -> "console-" + number)
-                .filter(number -> !used.contains(number))
-                .findFirst()
-                .orElseThrow();
+                .collect(Collectors.toUnmodifiableSet()));
     }
 }

@@ -6,6 +6,7 @@ import dev.paysaga.console.Operator;
 import dev.paysaga.console.client.OrderItem;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.domain.OrderAction;
 import dev.paysaga.console.store.ActionStore;
 import dev.paysaga.console.store.RecordedAction;
 import dev.paysaga.console.store.RecordedAction.Outcome;
@@ -115,7 +116,7 @@ public final class ActionFlow {
         }
         String number =
                 JsonMapper.shared().readTree(action.body()).path("refundNo").asString();
-        if (!orderBeforeCall(order).mayRetryRefund(number)) {
+        if (!orderBeforeCall(order).numbers(OrderAction.REFUND).mayRetry(number)) {
             throw Problem.of(
                     HttpStatus.CONFLICT,
                     "order-changed",

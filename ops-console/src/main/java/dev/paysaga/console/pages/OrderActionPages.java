@@ -86,7 +86,7 @@ public class OrderActionPages {
             return flow.repeat(key, "/orders/" + id);
         }
         var form = new Content(id, order, action(name), amount, note, null);
-        if (!form.isPossible() || !number.equals(order.nextNumber(form.action()))) {
+        if (!form.isPossible() || !number.equals(order.numbers(form.action()).next())) {
             return pages.show(
                     HttpStatus.CONFLICT,
                     "orderAction",
