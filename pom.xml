@@ -58,9 +58,9 @@
 
         <spring-boot.version>4.2.0</spring-boot.version>
         <kafka.version>4.4.0</kafka.version>
-        <!-- Older versions that the starter supports, each with the Kafka clients that it manages. -->
-        <spring-boot-4.0.version>4.0.7</spring-boot-4.0.version>
-        <spring-boot-4.0.kafka.version>4.1.2</spring-boot-4.0.kafka.version>
+        <!-- Older versions that the starter supports, each with the Kafka clients that it manages. The first is the least. -->
+        <spring-boot-4.0.version>4.0.0</spring-boot-4.0.version>
+        <spring-boot-4.0.kafka.version>4.1.1</spring-boot-4.0.kafka.version>
         <spring-boot-4.1.version>4.1.3</spring-boot-4.1.version>
         <spring-boot-4.1.kafka.version>4.2.2</spring-boot-4.1.kafka.version>
         <debezium.version>3.7.1.Final</debezium.version>

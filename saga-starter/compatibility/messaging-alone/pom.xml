@@ -8,7 +8,7 @@
         <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>compatibility-messaging-alone</artifactId>
-    <name>saga-messaging with JPA and without a web server</name>
+    <name>saga-messaging without the whole starter</name>
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
@@ -45,6 +45,16 @@
                     <artifactId>spring-boot-starter-webmvc-test</artifactId>
                 </exclusion>
             </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>com.h2database</groupId>
+            <artifactId>h2</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webmvc</artifactId>
+            <scope>test</scope>
         </dependency>
     </dependencies>
 </project>

@@ -20,8 +20,10 @@ public record IntegrationProperties(@Nullable Boolean standalone) {
         Boolean configured = Binder.get(environment)
                 .bindOrCreate("saga", IntegrationProperties.class)
                 .standalone();
-        return configured != null
-                ? configured
-                : !ClassUtils.isPresent(CLASS_OF_STARTER, IntegrationProperties.class.getClassLoader());
+        return configured != null ? configured : !hasWholeStarter();
+    }
+
+    static boolean hasWholeStarter() {
+        return ClassUtils.isPresent(CLASS_OF_STARTER, IntegrationProperties.class.getClassLoader());
     }
 }

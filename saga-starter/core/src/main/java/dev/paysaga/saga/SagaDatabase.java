@@ -19,6 +19,12 @@ import org.springframework.util.Assert;
  * @param jdbc joins the application's transactions; outside them, each statement commits
  */
 public record SagaDatabase(JdbcOperations jdbc) {
+    static final String POSTGRESQL = "PostgreSQL";
+
+    static String productOf(DataSource dataSource) {
+        return String.valueOf(new JdbcTemplate(dataSource)
+                .execute((Connection connection) -> connection.getMetaData().getDatabaseProductName()));
+    }
     /** Shares the application's pool and transactions, but not the settings of its {@code JdbcTemplate}. */
     static SagaDatabase standalone(DataSource dataSource, PlatformTransactionManager transactions) {
         DataSource pool = dataSource instanceof TransactionAwareDataSourceProxy proxy

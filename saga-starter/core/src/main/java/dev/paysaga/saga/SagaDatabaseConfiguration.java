@@ -10,6 +10,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.Assert;
 
 /** Creates the library's tables. The auto-configurations of messaging and idempotency import it. */
 @Configuration(proxyBeanMethods = false)
@@ -25,6 +26,12 @@ public final class SagaDatabaseConfiguration {
         if (!IntegrationProperties.isStandalone(environment)) {
             return new SagaDatabase(jdbc.getObject());
         }
+        DataSource pool = dataSource.getIfAvailable();
+        String product = pool == null ? "missing" : SagaDatabase.productOf(pool);
+        Assert.state(
+                product.equals(SagaDatabase.POSTGRESQL),
+                "Paysaga needs PostgreSQL, and the DataSource is " + product
+                        + ". To run without Paysaga, set saga.enabled=false");
         SagaMigrations.of(environment).migrateSeparately(dataSource.getObject());
         return SagaDatabase.standalone(dataSource.getObject(), transactions.getObject());
     }

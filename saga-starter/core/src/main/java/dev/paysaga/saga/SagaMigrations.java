@@ -49,7 +49,10 @@ record SagaMigrations(String relayRole) {
                 .baselineOnMigrate(true)
                 .baselineVersion("0");
         configure(flyway);
-        flyway.load().migrate();
+        // Flyway warns of this mode at each start. It is needed only after an artifact with lower versions was added.
+        boolean outOfOrder = tables.contains(SEPARATE_HISTORY)
+                && Stream.of(flyway.load().info().pending()).findAny().isPresent();
+        flyway.outOfOrder(outOfOrder).load().migrate();
     }
 
     /** Flyway scans subfolders, too. */

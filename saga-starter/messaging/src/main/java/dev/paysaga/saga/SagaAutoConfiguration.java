@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -18,9 +19,10 @@ import org.springframework.util.StringUtils;
 
 /** Beans that all packages of the starter use. Each package has its own auto-configuration. */
 @AutoConfiguration(
-        after = JdbcTemplateAutoConfiguration.class,
+        after = {SagaSwitchAutoConfiguration.class, JdbcTemplateAutoConfiguration.class},
         beforeName = "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
 @Import(SagaDatabaseConfiguration.class)
+@Conditional(SagaSwitch.On.class)
 public final class SagaAutoConfiguration {
 
     @Bean

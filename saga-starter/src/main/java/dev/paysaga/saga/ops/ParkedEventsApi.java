@@ -75,7 +75,7 @@ class ParkedEventsApi {
             problems = {"409 event-still-parked", "409 parked-event-not-first", "409 parked-event-closed"})
     Released redrive(@PathVariable UUID id, Caller caller) {
         properties.requireMoneyScope(caller);
-        return released(id, Status.REDRIVEN, events.redrive(id, caller.subject()));
+        return released(id, Status.REDRIVEN, events.redrive(view(id).id(), caller.subject()));
     }
 
     /** Its work order stays open, since the effect of the event is missing. */
@@ -86,7 +86,7 @@ class ParkedEventsApi {
             problems = {"409 event-still-parked", "409 parked-event-not-first", "409 parked-event-closed"})
     Released skip(@PathVariable UUID id, Caller caller) {
         properties.requireMoneyScope(caller);
-        return released(id, Status.SKIPPED, events.skip(id, caller.subject()));
+        return released(id, Status.SKIPPED, events.skip(view(id).id(), caller.subject()));
     }
 
     private Released released(UUID id, Status wanted, Release release) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paysaga.saga.SagaSwitchAutoConfiguration;
+import dev.paysaga.saga.idempotency.IdempotencyAutoConfiguration;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import jakarta.servlet.Filter;
@@ -27,8 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
@@ -185,6 +189,17 @@ final class IdempotencyAloneIT {
                         .run())
                 .rootCause()
                 .hasMessageStartingWith("Set saga.idempotency.paths");
+    }
+
+    @Test
+    void without_a_data_source_it_backs_off_unless_it_is_required() {
+        var runner = new WebApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(SagaSwitchAutoConfiguration.class, IdempotencyAutoConfiguration.class));
+
+        runner.run(context -> assertThat(context).doesNotHaveBean("idempotentPost"));
+        runner.withPropertyValues("saga.enabled=true")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("no primary DataSource"));
     }
 
     private static List<String> notes() {

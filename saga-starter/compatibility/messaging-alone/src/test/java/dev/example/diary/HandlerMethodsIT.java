@@ -39,6 +39,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -64,7 +65,9 @@ final class HandlerMethodsIT {
                     "spring.jmx.enabled=true",
                     "management.endpoints.jmx.exposure.include=parkedevents",
                     "management.endpoint.parkedevents.access=unrestricted",
+                    "saga.handlers.back-off=0s",
                     "saga.produces=words,changes")
+            .web(WebApplicationType.NONE)
             .run();
     private final EventPublisher events = application.getBean(EventPublisher.class);
     private final ParkedEvents parked = application.getBean(ParkedEvents.class);
@@ -178,6 +181,16 @@ final class HandlerMethodsIT {
                         Integer.class,
                         page))
                 .containsExactlyInAnyOrder(2, 1);
+    }
+
+    @Test
+    void a_parked_event_without_a_key_is_not_attempted_again_with_its_poll() {
+        var keyless = word("", page);
+
+        process(List.of(keyless));
+        process(List.of(keyless));
+
+        assertThat(Diary.CALLS).filteredOn(page::equals).hasSize(3);
     }
 
     @Test

@@ -2,12 +2,19 @@ package dev.paysaga.saga.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.util.Assert;
+import org.springframework.validation.DataBinder;
+import org.springframework.validation.Errors;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.support.RequestContextUtils;
 
 /**
  * Applies the outcome of a controller to the request's transaction.
@@ -18,10 +25,28 @@ import org.springframework.web.servlet.ModelAndView;
 final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionResolver, Ordered {
     private static final String ATTRIBUTE = ControllerOutcome.class.getName();
 
-    private record Effect(TransactionStatus transaction, BufferedResponse response) {}
+    private static final String FORM_REFUSED = ATTRIBUTE + ".formRefused";
+
+    /** @param entityForms see {@link EntityForms} */
+    private record Effect(TransactionStatus transaction, BufferedResponse response, List<DataBinder> entityForms) {}
 
     static void register(HttpServletRequest request, TransactionStatus transaction, BufferedResponse response) {
-        request.setAttribute(ATTRIBUTE, new Effect(transaction, response));
+        request.setAttribute(ATTRIBUTE, new Effect(transaction, response, new ArrayList<>()));
+    }
+
+    static boolean isRegistered(HttpServletRequest request) {
+        return request.getAttribute(ATTRIBUTE) != null;
+    }
+
+    static void watch(HttpServletRequest request, DataBinder entityForm) {
+        if (request.getAttribute(ATTRIBUTE) instanceof Effect effect) {
+            effect.entityForms().add(entityForm);
+        }
+    }
+
+    /** Whether the controller returned with binding errors, which Spring MVC usually sends with status 200 or 302. */
+    static boolean refusedForm(HttpServletRequest request) {
+        return request.getAttribute(FORM_REFUSED) != null;
     }
 
     @Override
@@ -43,15 +68,41 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
     @Override
     public void postHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable ModelAndView view) {
-        if (request.getAttribute(ATTRIBUTE) instanceof Effect effect
-                && !effect.transaction().isCompleted()
-                && !effect.transaction().isRollbackOnly()) {
-            try {
-                effect.transaction().flush();
-            } catch (RuntimeException e) {
-                effect.response().reset();
-                throw e;
-            }
+        if (!(request.getAttribute(ATTRIBUTE) instanceof Effect effect)
+                || effect.transaction().isCompleted()) {
+            return;
         }
+        try {
+            if (refusesForm(request, view, effect)) {
+                request.setAttribute(FORM_REFUSED, true);
+            } else if (!effect.transaction().isRollbackOnly()) {
+                effect.transaction().flush();
+            }
+        } catch (RuntimeException e) {
+            effect.response().reset();
+            throw e;
+        }
+    }
+
+    /** @throws IllegalStateException if a commit could save refused input, and a rollback could lose accepted input */
+    private static boolean refusesForm(HttpServletRequest request, @Nullable ModelAndView view, Effect effect) {
+        if (view != null
+                && (hasErrors(view.getModel().values())
+                        || hasErrors(
+                                RequestContextUtils.getOutputFlashMap(request).values()))) {
+            return true;
+        }
+        boolean invalidEntity = effect.entityForms().stream()
+                .anyMatch(form -> form.getBindingResult().hasErrors());
+        Assert.state(
+                !invalidEntity || effect.response().getStatus() >= 400,
+                () -> request.getRequestURI() + " was rolled back: its form has errors and is bound to an entity, but"
+                        + " the response does not report them. Show the form again, flash its BindingResult,"
+                        + " respond with 4xx, or list the route in saga.idempotency.excluded-paths");
+        return invalidEntity;
+    }
+
+    private static boolean hasErrors(Collection<?> attributes) {
+        return attributes.stream().anyMatch(value -> value instanceof Errors errors && errors.hasErrors());
     }
 }

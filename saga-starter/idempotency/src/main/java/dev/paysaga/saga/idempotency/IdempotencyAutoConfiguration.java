@@ -5,23 +5,30 @@ import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaDatabaseConfiguration;
+import dev.paysaga.saga.SagaSwitch;
+import dev.paysaga.saga.SagaSwitchAutoConfiguration;
 import dev.paysaga.saga.web.ProblemWriter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import jakarta.persistence.EntityManager;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
@@ -31,7 +38,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Requires an Idempotency-Key for POST requests below {@code saga.idempotency.paths}. */
 @AutoConfiguration(
-        after = {JdbcClientAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class},
+        after = {
+            SagaSwitchAutoConfiguration.class,
+            JdbcClientAutoConfiguration.class,
+            DataSourceTransactionManagerAutoConfiguration.class
+        },
         afterName = {
             "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
             "dev.paysaga.saga.web.WebAutoConfiguration"
@@ -41,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ConditionalOnBooleanProperty(name = "saga.idempotency.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({IdempotencyProperties.class, RequestProperties.class})
 @Import(SagaDatabaseConfiguration.class)
+@Conditional(SagaSwitch.On.class)
 public class IdempotencyAutoConfiguration {
 
     @Bean
@@ -63,6 +75,15 @@ public class IdempotencyAutoConfiguration {
     @Bean
     ControllerOutcome sagaControllerOutcome() {
         return new ControllerOutcome();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({EntityManagerHolder.class, EntityManager.class})
+    static final class Jpa {
+        @Bean
+        EntityForms sagaEntityForms() {
+            return new EntityForms();
+        }
     }
 
     @Bean

@@ -43,6 +43,7 @@ import org.springframework.web.servlet.DispatcherServlet;
  * 4xx, decided and returned                        committed     stored       kept
  * 4xx, decided and thrown                          rolled back   stored       kept
  * 400, 401, 403, 405, 406, 413, 415, 429           rolled back   not stored   released
+ * a form with binding errors                       rolled back   not stored   released
  * 5xx, or an unhandled exception                   rolled back   not stored   released
  * any, but another request has taken over          rolled back   409          of the other
  * </pre>
@@ -185,7 +186,9 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             chain.doFilter(request, buffered);
             boolean undone =
                     effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;
-            if (buffered.getStatus() >= 500 || NOT_DECIDED.contains(buffered.getStatus())) {
+            if (buffered.getStatus() >= 500
+                    || NOT_DECIDED.contains(buffered.getStatus())
+                    || ControllerOutcome.refusedForm(request)) {
                 transactions.rollback(effect);
                 return TransactionOutcome.NOT_STORED;
             }

@@ -78,6 +78,8 @@ public final class FailureClassifier {
     /** Type and message of a failure, as the reason of a parked event. */
     public static String reason(Throwable failure) {
         String text = failure instanceof ImpossibleTransition
+                        || failure instanceof HandlerInvoker.HandlerFailed
+                        || failure instanceof HandlerRetries.EventStalled
                 ? String.valueOf(failure.getMessage())
                 : failure.getClass().getSimpleName() + ": " + failure.getMessage();
         return shorten(text);

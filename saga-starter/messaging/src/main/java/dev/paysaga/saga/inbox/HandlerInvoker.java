@@ -1,20 +1,14 @@
 package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.outbox.EventPublisher;
-import java.io.IOException;
 import java.lang.reflect.UndeclaredThrowableException;
-import java.sql.SQLException;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.dao.NonTransientDataAccessException;
-import org.springframework.dao.NonTransientDataAccessResourceException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -27,20 +21,22 @@ final class HandlerInvoker {
                     "org.springframework.orm.jpa.EntityManagerHolder", "jakarta.persistence.EntityManager")
             .allMatch(name -> ClassUtils.isPresent(name, HandlerInvoker.class.getClassLoader()));
 
-    /** SQLSTATE: cardinality violation, failed transaction, value too large for an index, and errors raised by PL/pgSQL. */
-    private static final Pattern CAUSED_BY_EVENT = Pattern.compile("21...|25P02|54...|P0...");
-
     private final BeanFactory beans;
     private final EventPublisher publisher;
     private final JdbcOperations jdbc;
     private final TransactionTemplate transaction;
 
-    /** Fails the event, also where its cause would otherwise count as an outage or as a refusal without changes. */
+    /** Rolls back the event, also where its cause would otherwise count as a refusal without changes. */
     static final class HandlerFailed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         HandlerFailed(HandlerMethod method, Throwable cause) {
             super(method + ": " + cause, cause);
+        }
+
+        /** What the method threw. */
+        Throwable thrown() {
+            return Objects.requireNonNull(getCause());
         }
     }
 
@@ -70,7 +66,7 @@ final class HandlerInvoker {
             });
         } catch (RuntimeException e) {
             Throwable thrown = e instanceof UndeclaredThrowableException checked ? checked.getUndeclaredThrowable() : e;
-            throw isCausedByEvent(thrown) ? new HandlerFailed(method, thrown) : e;
+            throw new HandlerFailed(method, thrown);
         }
     }
 
@@ -82,23 +78,6 @@ final class HandlerInvoker {
                 jdbc.execute("select 1");
             }
         });
-    }
-
-    /** A method's queries are about one event, so a missing row, for example, is no outage. */
-    static boolean isCausedByEvent(Throwable failure) {
-        Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
-        if (root instanceof SQLException sql) {
-            return CAUSED_BY_EVENT.matcher(String.valueOf(sql.getSQLState())).matches()
-                    || FailureClassifier.isCausedByEvent(failure);
-        }
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof NonTransientDataAccessException
-                    && !(cause instanceof NonTransientDataAccessResourceException)
-                    && !(root instanceof IOException)) {
-                return true;
-            }
-        }
-        return failure instanceof UnexpectedRollbackException || FailureClassifier.isCausedByEvent(failure);
     }
 
     /** Loaded only if JPA is present. */

@@ -4,6 +4,7 @@ import dev.paysaga.saga.outbox.JsonFormat;
 import dev.paysaga.wire.EventCatalog;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
@@ -22,11 +24,15 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.util.Assert;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
-/** A method with {@link EventHandler}, and the name of its bean. */
-record HandlerMethod(String bean, Method method, String topic) {
+/** A method with {@link EventHandler}, and the name and class of its bean. */
+record HandlerMethod(String bean, Class<?> beanClass, Method method, String topic) {
+    /** Conditions search all beans several times. */
+    private static final Map<Class<?>, Map<Method, EventHandler>> ANNOTATED = new ConcurrentReferenceHashMap<>();
+
     private static final Set<Integer> JOINING = Set.of(
             TransactionDefinition.PROPAGATION_REQUIRED,
             TransactionDefinition.PROPAGATION_MANDATORY,
@@ -39,12 +45,12 @@ record HandlerMethod(String bean, Method method, String topic) {
             Class<?> type = beans.containsSingleton(name)
                     ? AutoProxyUtils.determineTargetClass(beans, name)
                     : beans.getType(name, false);
-            if (type != null
-                    && !type.getName().startsWith("org.springframework.")
-                    && !ScopedProxyUtils.isScopedTarget(name)) {
-                annotated(type)
+            if (type != null && !ScopedProxyUtils.isScopedTarget(name)) {
+                ANNOTATED
+                        .computeIfAbsent(type, HandlerMethod::annotated)
                         .forEach((method, handler) -> found.add(new HandlerMethod(
                                 name,
+                                type,
                                 method,
                                 environment.resolvePlaceholders(handler.topic()).strip())));
             }
@@ -70,6 +76,8 @@ record HandlerMethod(String bean, Method method, String topic) {
         require(
                 !isJson() || eventClass().isRecord() && eventClass() != ReceivedEvent.class,
                 "must take a Java record or a generated Avro class");
+        List<String> unreadable = isJson() ? JsonFormat.unreadableParts(eventType()) : List.of();
+        require(unreadable.isEmpty(), "takes an event that cannot be read from JSON: " + String.join("; ", unreadable));
         require(method.getReturnType() == void.class, "must return void; publish events with EventPublisher");
         require(
                 (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
@@ -97,6 +105,11 @@ record HandlerMethod(String bean, Method method, String topic) {
 
     Class<?> eventClass() {
         return method.getParameterTypes()[0];
+    }
+
+    /** With its type arguments, as in {@code Envelope<Billed>}. */
+    Type eventType() {
+        return GenericTypeResolver.resolveType(method.getGenericParameterTypes()[0], beanClass);
     }
 
     boolean isJson() {

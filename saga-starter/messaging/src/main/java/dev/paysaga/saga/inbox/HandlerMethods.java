@@ -2,22 +2,36 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.StorableText;
 import dev.paysaga.saga.outbox.JsonFormat;
+import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.EventCatalog;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.StringUtils;
 
 /** The participant that dispatches to {@link EventHandler} methods. They load and save their own state. */
 final class HandlerMethods implements Participant<Object> {
-    private final Map<String, Map<String, HandlerMethod>> byTopicAndType = new HashMap<>();
-    private final HandlerInvoker invoker;
+    /** Limits the memory for types that a producer makes up. */
+    private static final int MOST_REPORTED = 1_000;
 
-    HandlerMethods(List<HandlerMethod> methods, EventCatalog catalog, HandlerInvoker invoker) {
+    private static final Logger log = LoggerFactory.getLogger(HandlerMethods.class);
+
+    private final Map<String, Map<String, HandlerMethod>> byTopicAndType = new HashMap<>();
+    private final Set<List<String>> reported = ConcurrentHashMap.newKeySet();
+    private final HandlerInvoker invoker;
+    private final HandlerRetries retries;
+
+    HandlerMethods(List<HandlerMethod> methods, EventCatalog catalog, HandlerInvoker invoker, HandlerRetries retries) {
         this.invoker = invoker;
+        this.retries = retries;
         for (HandlerMethod method : methods) {
             method.validate(catalog);
             HandlerMethod other = byTopicAndType
@@ -28,6 +42,25 @@ final class HandlerMethods implements Participant<Object> {
             method.require(
                     of(method.topic()).values().stream().allMatch(any -> any.isJson() == method.isJson()),
                     "mixes JSON and Avro in one topic");
+            log.info("{} handles {} from the topic {}", method, method.type(), method.topic());
+        }
+    }
+
+    HandlerRetries retries() {
+        return retries;
+    }
+
+    /** Warns at the first event of each topic and type that no method takes. */
+    void reportIgnored(InboxRecord event) {
+        String type = StringUtils.truncate(JsonEvent.typeOf(event.received().body()), 200);
+        if (reported.size() < MOST_REPORTED && reported.add(List.of(event.topic(), type))) {
+            log.warn(
+                    "Ignoring events of type {} in the topic {}: no @EventHandler takes them. The first one is {}, published {}."
+                            + " To handle them later, add a method and reset the consumer group's offsets",
+                    type,
+                    event.topic(),
+                    event.place(),
+                    event.time() == null ? "at an unknown time" : event.time());
         }
     }
 
@@ -50,13 +83,16 @@ final class HandlerMethods implements Participant<Object> {
     }
 
     /** @throws JsonEvent.Invalid if the type is missing, or the value does not fit the method's record */
-    JsonEvent decode(String topic, @Nullable String type, byte @Nullable [] value) {
+    JsonEvent decode(String topic, Function<String, @Nullable String> header, byte @Nullable [] value) {
+        String type = header.apply(CloudEventHeaders.TYPE);
         if (type == null || type.isBlank()) {
             throw new JsonEvent.Invalid("the record has no header ce_type: send CloudEvents in binary mode");
         }
         HandlerMethod method = of(topic).get(type);
         try {
-            return new JsonEvent(type, method == null ? null : JsonFormat.read(value, method.eventClass()));
+            return new JsonEvent(
+                    type,
+                    method == null ? null : JsonFormat.read(value, header.apply(JsonFormat.ZONES), method.eventType()));
         } catch (IllegalArgumentException e) {
             throw new JsonEvent.Invalid(StorableText.of(String.valueOf(e.getMessage())));
         }

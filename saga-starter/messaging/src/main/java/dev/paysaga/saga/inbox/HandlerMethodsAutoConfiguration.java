@@ -2,17 +2,15 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.IntegrationProperties;
 import dev.paysaga.saga.SagaDatabase;
+import dev.paysaga.saga.SagaSwitch;
+import dev.paysaga.saga.SagaSwitchAutoConfiguration;
 import dev.paysaga.saga.outbox.EventPublisher;
 import dev.paysaga.saga.outbox.OutboxAutoConfiguration;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.parking.ParkedEventsEndpoint;
+import dev.paysaga.saga.parking.ParkedEventsWebExtension;
 import dev.paysaga.wire.EventCatalog;
-import dev.paysaga.wire.EventRoute;
-import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
-import org.apache.avro.Schema;
-import org.apache.avro.specific.SpecificRecord;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -20,6 +18,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -30,23 +29,23 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** Connects {@link EventHandler} methods to the inbox. An application with JSON events needs no catalog and no participant. */
-@AutoConfiguration(before = {OutboxAutoConfiguration.class, InboxAutoConfiguration.class})
+@AutoConfiguration(
+        after = SagaSwitchAutoConfiguration.class,
+        before = {OutboxAutoConfiguration.class, InboxAutoConfiguration.class})
+@Conditional(SagaSwitch.On.class)
+@EnableConfigurationProperties(HandlerProperties.class)
 public final class HandlerMethodsAutoConfiguration {
     @Bean
     @Conditional(InUse.class)
     @ConditionalOnMissingBean
     EventCatalog sagaEmptyCatalog() {
-        return new EventCatalog() {
-            @Override
-            public EventRoute route(SpecificRecord event) {
-                throw new IllegalArgumentException("Declare an EventCatalog bean to publish Avro events");
-            }
+        return new EmptyCatalog();
+    }
 
-            @Override
-            public Collection<Schema> schemasOf(String topic) {
-                return List.of();
-            }
-        };
+    @Bean
+    @Conditional(InUse.class)
+    StalledEvents sagaStalledEvents() {
+        return new StalledEvents();
     }
 
     @Bean
@@ -57,11 +56,14 @@ public final class HandlerMethodsAutoConfiguration {
             EventCatalog catalog,
             EventPublisher publisher,
             SagaDatabase database,
-            PlatformTransactionManager transactions) {
+            PlatformTransactionManager transactions,
+            HandlerProperties properties,
+            StalledEvents stalled) {
         return new HandlerMethods(
                 HandlerMethod.findAll(beans, environment),
                 catalog,
-                new HandlerInvoker(beans, publisher, database.jdbc(), transactions));
+                new HandlerInvoker(beans, publisher, database.jdbc(), transactions),
+                new HandlerRetries(properties, stalled));
     }
 
     /** Runs when the actual classes of all beans are known. */
@@ -93,6 +95,18 @@ public final class HandlerMethodsAutoConfiguration {
         @Conditional(InUse.class)
         ParkedEventsEndpoint parkedEventsEndpoint(ParkedEvents parked) {
             return new ParkedEventsEndpoint(parked);
+        }
+
+        @Bean
+        @Conditional(InUse.class)
+        ParkedEventsWebExtension sagaParkedEventsWebExtension(ParkedEventsEndpoint endpoint) {
+            return new ParkedEventsWebExtension(endpoint);
+        }
+
+        @Bean
+        @Conditional(InUse.class)
+        StalledEventsEndpoint sagaStalledEventsEndpoint(StalledEvents stalled) {
+            return new StalledEventsEndpoint(stalled);
         }
     }
 

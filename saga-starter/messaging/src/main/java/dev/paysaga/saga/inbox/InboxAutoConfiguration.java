@@ -5,6 +5,7 @@ import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.SagaSwitch;
 import dev.paysaga.saga.inbox.kafka.ConsumerConfiguration;
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.outbox.OutboxAutoConfiguration;
@@ -29,6 +30,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -52,6 +54,7 @@ import org.springframework.transaction.support.TransactionTemplate;
             "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration"
         })
 @Import(ConsumerConfiguration.class)
+@Conditional(SagaSwitch.On.class)
 public final class InboxAutoConfiguration {
 
     private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMinutes(10);

@@ -20,6 +20,7 @@ import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -55,6 +56,7 @@ public final class InboxProcessor implements Reprocessor {
     private final TransactionOperations transaction;
     private final InboxMetrics metrics;
     private final InboxTable inbox;
+    private final ParkingLot parkingLot;
 
     /** Makes the batch of one attempt, given the events to park with the reason of each. */
     private final Function<Map<UUID, String>, EventBatch<?>> newBatch;
@@ -74,6 +76,7 @@ public final class InboxProcessor implements Reprocessor {
         this.transaction = transaction;
         this.metrics = new InboxMetrics(meters);
         this.inbox = new InboxTable(jdbc, consumer);
+        this.parkingLot = parkingLot;
         this.newBatch =
                 poisoned -> new EventBatch<>(consumer, participant, jdbc, inbox, parkingLot, outbox, traces, poisoned);
     }
@@ -84,6 +87,7 @@ public final class InboxProcessor implements Reprocessor {
         this.transaction = transaction;
         this.metrics = original.metrics;
         this.inbox = original.inbox;
+        this.parkingLot = original.parkingLot;
         this.newBatch = original.newBatch;
     }
 
@@ -135,6 +139,8 @@ public final class InboxProcessor implements Reprocessor {
             InboxRecord event = reader.read(received);
             if (event.body() == null || concerns(event.body())) {
                 records.add(event);
+            } else if (reader.methodsFor(event) instanceof HandlerMethods methods) {
+                methods.reportIgnored(event);
             }
         }
         if (!records.isEmpty()) {
@@ -149,17 +155,38 @@ public final class InboxProcessor implements Reprocessor {
      * because another event failed.
      */
     private void processInOrder(List<InboxRecord> records, PollPosition position) {
+        long began = System.nanoTime();
         int from = 0;
         for (int next = 1; next < records.size(); next++) {
-            if (reader.isForHandlerMethod(records.get(next - 1)) || reader.isForHandlerMethod(records.get(next))) {
+            if (reader.methodsFor(records.get(next - 1)) != null || reader.methodsFor(records.get(next)) != null) {
                 if (from == 0) {
                     position.compare();
                 }
-                processOrPark(records.subList(from, next), new HashMap<>(), PollPosition.NONE);
+                processPart(records.subList(from, next), PollPosition.NONE, began);
                 from = next;
             }
         }
-        processOrPark(records.subList(from, records.size()), new HashMap<>(), position);
+        processPart(records.subList(from, records.size()), position, began);
+    }
+
+    /** @param records one event for a handler method, or any number for participants */
+    private void processPart(List<InboxRecord> records, PollPosition position, long pollBegan) {
+        InboxRecord first = records.getFirst();
+        HandlerMethods methods = reader.methodsFor(first);
+        if (methods == null) {
+            processOrPark(records, new HashMap<>(), position);
+        } else if (!first.hasKey() && parkingLot.waits(first.parkedId())) {
+            // No key blocks it, so each repetition of its poll would repeat its attempts and pauses.
+            commit(records, Map.of(first.id(), "parked before"), position);
+        } else {
+            methods.retries().run(first, pollBegan, poisoned -> commit(records, poisoned, position));
+        }
+    }
+
+    private void commit(List<InboxRecord> records, Map<UUID, String> poisoned, PollPosition position) {
+        EventBatch<?> batch = newBatch.apply(poisoned);
+        attempt(batch, () -> transaction.executeWithoutResult(status -> batch.process(records, position)));
+        batch.report(metrics);
     }
 
     @Override
@@ -185,9 +212,12 @@ public final class InboxProcessor implements Reprocessor {
         return reader.read(parked).id();
     }
 
+    /** If a handler method meets an outage, its event stays parked with that reason, and a redrive of others continues. */
     @Override
     public boolean isTransient(RuntimeException failure) {
-        return !FailureClassifier.isCausedByEvent(failure);
+        return failure instanceof HandlerInvoker.HandlerFailed failed
+                ? failed.thrown() instanceof ConcurrencyFailureException
+                : !FailureClassifier.isCausedByEvent(failure);
     }
 
     @Override
@@ -207,9 +237,7 @@ public final class InboxProcessor implements Reprocessor {
         var failures = new HashMap<UUID, Integer>();
         for (int attempt = 1; ; attempt++) {
             try {
-                EventBatch<?> batch = newBatch.apply(poisoned);
-                attempt(batch, () -> transaction.executeWithoutResult(status -> batch.process(records, position)));
-                batch.report(metrics);
+                commit(records, poisoned, position);
                 return;
             } catch (UnexpectedFailures e) {
                 e.byEvent().forEach((id, failure) -> {
@@ -219,10 +247,7 @@ public final class InboxProcessor implements Reprocessor {
                     }
                 });
             } catch (RuntimeException e) {
-                boolean causedByEvent = reader.isForHandlerMethod(records.getFirst())
-                        ? HandlerInvoker.isCausedByEvent(e)
-                        : FailureClassifier.isCausedByEvent(e);
-                if (!causedByEvent) {
+                if (!FailureClassifier.isCausedByEvent(e)) {
                     throw e;
                 }
                 if (attempt % TRIES == 0) {

@@ -55,8 +55,10 @@ final class RecordReader {
         this.methods = methods;
     }
 
-    boolean isForHandlerMethod(InboxRecord event) {
-        return methods != null && methods.consumes(event.topic());
+    /** Null if the event's topic belongs to a participant. */
+    @Nullable
+    HandlerMethods methodsFor(InboxRecord event) {
+        return methods != null && methods.consumes(event.topic()) ? methods : null;
     }
 
     /** @throws RegistryUnavailable if the schema is needed and the registry does not answer */
@@ -112,7 +114,7 @@ final class RecordReader {
         SpecificRecord body;
         try {
             body = methods != null && methods.readsJson(topic)
-                    ? methods.decode(topic, header.apply(CloudEventHeaders.TYPE), payload)
+                    ? methods.decode(topic, header, payload)
                     : decode(topic, key, payload);
         } catch (UndecodableEvent | JsonEvent.Invalid | WrongTopic | InvalidPlainRecord e) {
             return new InboxRecord(

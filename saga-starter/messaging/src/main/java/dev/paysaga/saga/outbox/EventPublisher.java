@@ -1,15 +1,20 @@
 package dev.paysaga.saga.outbox;
 
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.wire.EventRoute;
+import dev.paysaga.wire.EventCatalog;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -22,18 +27,56 @@ import org.springframework.util.Assert;
  * pending JPA changes are flushed first.
  */
 public final class EventPublisher {
-    private final Outbox outbox;
-    private final List<String> topics;
-    private final TransactionTemplate transaction;
+    private final Function<SpecificRecord, Outbox.Encoded> avro;
+    private final Destination destination;
+    private final Predicate<String> declared;
+
+    /** Null in a context without a transaction manager, such as that of a web test. */
+    private final @Nullable TransactionTemplate transaction;
+
     private final ThreadLocal<@Nullable Origin> handled = new ThreadLocal<>();
 
     private record Origin(UUID cause, @Nullable String traceparent, AtomicInteger published) {}
 
+    /** As {@link Outbox#append(UUID, int, String, Outbox.Encoded)}. */
+    private interface Destination {
+        void append(UUID cause, int index, @Nullable String traceparent, Outbox.Encoded event);
+    }
+
     EventPublisher(Outbox outbox, List<String> topics, PlatformTransactionManager transactions) {
-        this.outbox = outbox;
-        this.topics = topics;
-        this.transaction = new TransactionTemplate(transactions);
-        transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
+        this(outbox::encode, outbox::append, topics::contains, transactions);
+    }
+
+    private EventPublisher(
+            Function<SpecificRecord, Outbox.Encoded> avro,
+            Destination destination,
+            Predicate<String> declared,
+            @Nullable PlatformTransactionManager transactions) {
+        this.avro = avro;
+        this.destination = destination;
+        this.declared = declared;
+        this.transaction = transactions == null
+                ? null
+                : new TransactionTemplate(
+                        transactions, new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_MANDATORY));
+    }
+
+    /**
+     * A publisher that passes its events to a sink instead of Kafka. It makes those of the usual checks that the context allows: of
+     * the topic if {@code saga.produces} is set, and of the transaction if there is a transaction manager.
+     */
+    public static EventPublisher withoutOutbox(ApplicationContext context, EventSink sink) {
+        var topics = Binder.get(context.getEnvironment()).bind("saga.produces", Bindable.listOf(String.class));
+        return new EventPublisher(
+                event -> new Outbox.Encoded(
+                        context.getBean(EventCatalog.class).route(event),
+                        event.getSchema().getName(),
+                        new byte[0],
+                        event),
+                (cause, index, traceparent, event) ->
+                        sink.accept(event.route().topic(), event.route().aggregateId(), event.source()),
+                topic -> !topics.isBound() || topics.get().contains(topic),
+                context.getBeanProvider(PlatformTransactionManager.class).getIfUnique());
     }
 
     /**
@@ -46,18 +89,16 @@ public final class EventPublisher {
      */
     public void publish(String topic, Object key, Record event) {
         // A topic that does not exist would block all later events.
-        Assert.isTrue(topics.contains(topic), () -> "Add the topic " + topic + " to saga.produces");
+        Assert.isTrue(declared.test(topic), () -> "Add the topic " + topic + " to saga.produces");
         Assert.isTrue(
                 key instanceof Number || key instanceof UUID || key instanceof String text && !text.isEmpty(),
                 () -> "The key of an event must be a non-empty string, a number or a UUID, and is: " + key);
-        String type = JsonFormat.typeOf(event.getClass());
-        var route = new EventRoute(topic, type, key.toString(), Map.of(JsonFormat.CONTENT_TYPE, JsonFormat.JSON));
-        append(new Outbox.Encoded(route, type, JsonFormat.write(event)));
+        append(JsonFormat.encode(topic, key.toString(), event));
     }
 
     /** Publishes an Avro event with the topic and key that the {@code EventCatalog} gives it. */
     public void publish(SpecificRecord event) {
-        append(outbox.encode(event));
+        append(avro.apply(event));
     }
 
     /**
@@ -102,18 +143,24 @@ public final class EventPublisher {
     }
 
     private void append(Outbox.Encoded event) {
+        Origin current = handled.get();
+        Origin origin = current != null
+                ? current
+                : new Origin(EventIds.next(System.currentTimeMillis()), null, new AtomicInteger());
+        Runnable append = () ->
+                destination.append(origin.cause(), origin.published().getAndIncrement(), origin.traceparent(), event);
+        if (transaction == null) {
+            append.run();
+            return;
+        }
         // In an AFTER_COMMIT listener the transaction still counts as active, but its synchronization has ended.
         Assert.state(
                 TransactionSynchronizationManager.isActualTransactionActive()
                         && TransactionSynchronizationManager.isSynchronizationActive(),
                 "Publish events inside the transaction of their change, for example in a @Transactional method");
-        Origin current = handled.get();
-        Origin origin = current != null
-                ? current
-                : new Origin(EventIds.next(System.currentTimeMillis()), null, new AtomicInteger());
         transaction.executeWithoutResult(status -> {
             status.flush();
-            outbox.append(origin.cause(), origin.published().getAndIncrement(), origin.traceparent(), event);
+            append.run();
         });
     }
 }

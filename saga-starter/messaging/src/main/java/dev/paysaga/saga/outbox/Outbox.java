@@ -148,11 +148,12 @@ public final class Outbox {
         return events;
     }
 
-    record Encoded(EventRoute route, String type, byte[] payload) {}
+    /** @param source the record or Avro event */
+    record Encoded(EventRoute route, String type, byte[] payload, Object source) {}
 
     Encoded encode(SpecificRecord event) {
         EventRoute route = catalog.route(event);
-        return new Encoded(route, event.getSchema().getName(), wire.encode(route.topic(), event));
+        return new Encoded(route, event.getSchema().getName(), wire.encode(route.topic(), event), event);
     }
 
     /** @param index position among the events of this cause */

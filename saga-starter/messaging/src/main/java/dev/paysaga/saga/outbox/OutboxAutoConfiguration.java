@@ -6,6 +6,7 @@ import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.SagaSwitch;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventCatalog;
@@ -17,6 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -26,6 +28,7 @@ import org.springframework.util.Assert;
 @AutoConfiguration(
         after = {SagaAutoConfiguration.class, JdbcClientAutoConfiguration.class, TransactionAutoConfiguration.class},
         afterName = "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
+@Conditional(SagaSwitch.On.class)
 public final class OutboxAutoConfiguration {
 
     /** A partition is needed once a day. The short interval makes up for rounds that gave up. */

@@ -7,6 +7,7 @@ import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
+import dev.paysaga.wire.CloudEventHeaders;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -109,6 +110,23 @@ final class ParkedEventTable {
                 .findFirst();
     }
 
+    /** By the id in the inbox or in the record's header. Of several copies, the first one that waits. */
+    Optional<ParkedEvent> findByEventId(UUID id) {
+        return jdbc.query("""
+                select * from parked_events where consumer = ? and (event_id = ? or lower(headers ->> ?) = ?)
+                order by closed_at desc nulls first, "offset" limit 1
+                """, ParkedEventTable::read, consumer, id, CloudEventHeaders.ID, id.toString()).stream()
+                .findFirst();
+    }
+
+    /** The first events of all queues, oldest first. */
+    List<UUID> heads() {
+        return jdbc.query("""
+                select id from parked_events where consumer = ? and status = ? and closed_at is null
+                order by parked_at, "offset", id
+                """, (row, n) -> row.getObject(1, UUID.class), consumer, Status.PARKED.name());
+    }
+
     List<ParkedEvent> list(
             @Nullable Status status, @Nullable String topic, @Nullable String key, @Nullable UUID after, int limit) {
         String only = status == null ? null : status.name();
@@ -145,11 +163,7 @@ final class ParkedEventTable {
 
     /** First events of queues that have no open work order. In random order, so that one that fails does not block the others. */
     List<UUID> headsWithoutWorkOrder(UnaryOperator<UUID> workOrderId, int limit) {
-        List<UUID> heads = jdbc.query(
-                "select id from parked_events where consumer = ? and status = ? and closed_at is null",
-                (row, n) -> row.getObject(1, UUID.class),
-                consumer,
-                Status.PARKED.name());
+        List<UUID> heads = heads();
         return jdbc.query(
                 """
                 select h.id from unnest(?::uuid[], ?::uuid[]) h(id, work_order)

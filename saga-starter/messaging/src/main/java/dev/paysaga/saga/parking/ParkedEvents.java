@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.CannotAcquireLockException;
@@ -102,25 +103,61 @@ public final class ParkedEvents {
     /**
      * Processes a parked event, then all that wait behind it, in order. The work order of each processed event is closed.
      *
+     * @param id of the parked event, or the event's own
      * @param actor who decided
      * @throws CannotAcquireLockException if too many redrives are in progress; try again in a moment
      */
     public Release redrive(UUID id, String actor) {
-        return limited(() -> refusal(id).orElseGet(() -> redrive.redrive(id, actor)));
+        return release(id, parked -> redrive.redrive(parked, actor));
+    }
+
+    /**
+     * The result of {@link #redriveAll}.
+     *
+     * @param handled how many events were processed
+     * @param waiting how many are parked or queued afterwards
+     */
+    public record Totals(long handled, long waiting) {}
+
+    /**
+     * Redrives each event that is parked now, oldest first. One that fails again stays parked, and does not stop the others.
+     *
+     * @param actor who decided
+     * @throws CannotAcquireLockException if too many redrives are in progress; try again in a moment
+     */
+    public Totals redriveAll(String actor) {
+        return limited(() -> {
+            long handled = 0;
+            for (UUID head : lot.table().heads()) {
+                handled += redrive.redrive(head, actor).handled();
+            }
+            return new Totals(handled, waiting());
+        });
     }
 
     /**
      * Closes an event without processing it; if it is delivered again, it is a duplicate. Then all events that wait behind it are
      * processed, in order. Its work order stays open, since the effect of the event is still missing.
      *
+     * @param id of the parked event, or the event's own
      * @param actor who decided
      * @throws CannotAcquireLockException if too many redrives are in progress; try again in a moment
      */
     public Release skip(UUID id, String actor) {
-        return limited(() -> refusal(id).orElseGet(() -> redrive.skip(id, actor)));
+        return release(id, parked -> redrive.skip(parked, actor));
     }
 
-    private Release limited(Supplier<Release> work) {
+    private Release release(UUID id, Function<UUID, Release> ofHead) {
+        return limited(() -> find(id).or(() -> lot.table().findByEventId(id))
+                .map(event -> switch (event.status()) {
+                    case PARKED -> ofHead.apply(event.id());
+                    case QUEUED -> new Release(Outcome.NOT_FIRST, 0, null);
+                    case REDRIVEN, SKIPPED -> new Release(Outcome.CLOSED_BEFORE, 0, null);
+                })
+                .orElseGet(() -> new Release(Outcome.UNKNOWN, 0, null)));
+    }
+
+    private <T> T limited(Supplier<T> work) {
         if (!redrives.tryAcquire()) {
             throw new CannotAcquireLockException("Other parked events are being handled here. Try again in a moment.");
         }
@@ -193,15 +230,5 @@ public final class ParkedEvents {
     /** How many events wait: those that could not be processed, and those behind them. */
     public long waiting() {
         return lot.table().countWaiting();
-    }
-
-    private Optional<Release> refusal(UUID id) {
-        Outcome outcome = find(id).map(event -> switch (event.status()) {
-                    case PARKED -> Outcome.DONE;
-                    case QUEUED -> Outcome.NOT_FIRST;
-                    case REDRIVEN, SKIPPED -> Outcome.CLOSED_BEFORE;
-                })
-                .orElse(Outcome.UNKNOWN);
-        return outcome == Outcome.DONE ? Optional.empty() : Optional.of(new Release(outcome, 0, null));
     }
 }

@@ -45,6 +45,11 @@ public final class ParkedEventsEndpoint {
         return result(events.redrive(id, ACTOR));
     }
 
+    @WriteOperation
+    public ParkedEvents.Totals redriveAll() {
+        return events.redriveAll(ACTOR);
+    }
+
     @DeleteOperation
     public Result skip(@Selector UUID id) {
         return result(events.skip(id, ACTOR));

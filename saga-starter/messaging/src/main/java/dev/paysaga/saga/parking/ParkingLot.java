@@ -121,6 +121,11 @@ public final class ParkingLot {
         }
     }
 
+    /** Whether the record with this {@link ParkedEvent#id()} is parked or queued. */
+    public boolean waits(UUID id) {
+        return table.find(id).filter(event -> event.status().waits()).isPresent();
+    }
+
     /** The parked event that a work order is about, while it waits. */
     public Optional<UUID> waitingFor(WorkOrder order) {
         return table.waitingAbout(order.aggregateId()).stream()

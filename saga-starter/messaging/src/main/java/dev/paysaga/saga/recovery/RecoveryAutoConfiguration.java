@@ -4,6 +4,7 @@ import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.SagaSwitch;
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.outbox.OutboxAutoConfiguration;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
@@ -22,6 +23,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -32,6 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         afterName = "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
 @ConditionalOnBean({Outbox.class, ConsumerFactory.class})
 @EnableConfigurationProperties(RecoveryProperties.class)
+@Conditional(SagaSwitch.On.class)
 public final class RecoveryAutoConfiguration {
 
     @Bean

@@ -4,8 +4,10 @@ import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.paysaga.saga.AccessCheck;
 import dev.paysaga.saga.KafkaSettings;
+import dev.paysaga.saga.MinimumVersions;
 import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.SagaSwitch;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.wire.EventCatalog;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,6 +33,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.env.Environment;
 import org.springframework.kafka.core.ProducerFactory;
@@ -42,6 +45,7 @@ import org.springframework.kafka.core.ProducerFactory;
 @ConditionalOnProperty("saga.relay.username")
 @ConditionalOnBooleanProperty(name = "saga.relay.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RelayProperties.class)
+@Conditional(SagaSwitch.On.class)
 public final class RelayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayAutoConfiguration.class);
@@ -61,6 +65,7 @@ public final class RelayAutoConfiguration {
             Environment environment,
             ObjectProvider<MeterRegistry> meterRegistry,
             ObjectProvider<Traces> traces) {
+        MinimumVersions.requireDriver();
         warnOfSettingsWithoutEffect(environment);
         MeterRegistry meters = meterRegistry.getIfAvailable(SimpleMeterRegistry::new);
         RelayDatabase owner = owner(properties, connectionDetails(context), Binder.get(environment));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
@@ -34,7 +35,7 @@ final class RelayDatabase {
     private static final String URL_WITHOUT_PARAMETERS = "jdbc:postgresql://";
 
     /** The driver's properties about encryption, authentication and sockets, without {@code sslmode}. */
-    private static final List<PGProperty> SECURITY = List.of(
+    private static final List<String> SECURITY = names(
             PGProperty.SSL_ROOT_CERT,
             PGProperty.SSL_CERT,
             PGProperty.SSL_KEY,
@@ -46,7 +47,6 @@ final class RelayDatabase {
             PGProperty.SSL_NEGOTIATION,
             PGProperty.SSL_RESPONSE_TIMEOUT,
             PGProperty.CHANNEL_BINDING,
-            PGProperty.REQUIRE_AUTH,
             PGProperty.AUTHENTICATION_PLUGIN_CLASS_NAME,
             PGProperty.GSS_ENC_MODE,
             PGProperty.GSS_LIB,
@@ -66,6 +66,12 @@ final class RelayDatabase {
 
     private RelayDatabase(Properties settings) {
         this.settings = settings;
+    }
+
+    /** Adds {@code requireAuth}, for which drivers before 42.7.11 have no constant. */
+    private static List<String> names(PGProperty... properties) {
+        return Stream.concat(Stream.of(properties).map(PGProperty::getName), Stream.of("requireAuth"))
+                .toList();
     }
 
     /**
@@ -177,10 +183,10 @@ final class RelayDatabase {
      */
     Map<String, String> encryption() {
         var encryption = new TreeMap<String, String>();
-        for (PGProperty property : SECURITY) {
-            @Nullable String value = settings.getProperty(property.getName());
+        for (String name : SECURITY) {
+            @Nullable String value = settings.getProperty(name);
             if (value != null) {
-                encryption.put(property.getName(), value);
+                encryption.put(name, value);
             }
         }
         if (settings.containsKey(PGProperty.SSL_MODE.getName()) || settings.containsKey(PGProperty.SSL.getName())) {

@@ -33,11 +33,19 @@ public final class RelayLogging implements EnvironmentPostProcessor {
         "io.debezium.util.Threads"
     };
 
+    /** They warn at each start that the connector is a subclass of Debezium's. */
+    private static final String[] MISLEADING = {
+        "io.debezium.snapshot.SnapshotLockProvider", "io.debezium.snapshot.SnapshotQueryProvider"
+    };
+
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         Map<String, Object> levels = new TreeMap<>();
         for (String logger : VERBOSE) {
             levels.put(LEVEL + logger, "warn");
+        }
+        for (String logger : MISLEADING) {
+            levels.put(LEVEL + logger, "error");
         }
         for (String logger : REDUNDANT) {
             levels.put(LEVEL + logger, "off");

@@ -2,6 +2,8 @@ package dev.paysaga.saga.tracing;
 
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.SagaSwitch;
+import dev.paysaga.saga.SagaSwitchAutoConfiguration;
 import dev.paysaga.saga.outbox.CurrentTrace;
 import dev.paysaga.saga.trace.Spans;
 import dev.paysaga.saga.trace.Traces;
@@ -11,9 +13,11 @@ import java.time.Duration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 
 /** Connects the outbox and inbox to Spring Boot's OpenTelemetry SDK. Loaded only if {@link TracingSwitch} is on. */
-@AutoConfiguration
+@AutoConfiguration(after = SagaSwitchAutoConfiguration.class)
+@Conditional(SagaSwitch.On.class)
 public final class TracingAutoConfiguration {
 
     private static final Duration PURGE_INTERVAL = Duration.ofMinutes(10);

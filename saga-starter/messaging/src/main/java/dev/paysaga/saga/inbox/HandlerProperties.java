@@ -1,0 +1,47 @@
+package dev.paysaga.saga.inbox;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
+
+/**
+ * How failures of {@link EventHandler} methods are retried.
+ *
+ * @param attempts How often an EventHandler method is called before its event is parked. Temporary failures do not count.
+ * @param backOff Pause before the second of these attempts. It doubles with each further one, up to 30s.
+ * @param temporaryExceptions Exceptions of an EventHandler method that are retried without limit, with the pauses of
+ *     saga.consumer.first-back-off. Subclasses and causes match, too.
+ * @param finalExceptions Exceptions of an EventHandler method that park the event without a retry. Subclasses and causes match, too.
+ */
+@ConfigurationProperties("saga.handlers")
+record HandlerProperties(
+        @DefaultValue("3") int attempts,
+        @DefaultValue("1s") Duration backOff,
+        @DefaultValue List<Class<?>> temporaryExceptions,
+        @DefaultValue List<Class<?>> finalExceptions) {
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    HandlerProperties {
+        Assert.isTrue(attempts > 0, "saga.handlers.attempts must be at least 1");
+        Assert.isTrue(
+                !backOff.isNegative() && backOff.compareTo(LONGEST_PAUSE) <= 0,
+                "saga.handlers.back-off must be between 0s and 30s");
+        Stream.concat(temporaryExceptions.stream(), finalExceptions.stream())
+                .forEach(type -> Assert.isTrue(
+                        Exception.class.isAssignableFrom(type),
+                        "saga.handlers lists " + type.getName() + ", which is no subclass of Exception"));
+        Assert.isTrue(
+                Collections.disjoint(temporaryExceptions, finalExceptions),
+                "saga.handlers lists an exception as both temporary and final");
+    }
+
+    /** @param failures 1 or more */
+    Duration pauseAfter(int failures) {
+        Duration doubled = backOff.multipliedBy(1L << Math.min(failures - 1, 30));
+        return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
+    }
+}
