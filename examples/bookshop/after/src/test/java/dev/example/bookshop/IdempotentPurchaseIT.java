@@ -3,25 +3,34 @@ package dev.example.bookshop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.persistence.EntityManager;
+import jakarta.validation.Valid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
+import org.springframework.stereotype.Controller;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.validation.BindingResult;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Idempotency keys with form login, JPA and open-in-view. */
 @Tag("full")
 final class IdempotentPurchaseIT {
     private static final String KEY = "Idempotency-Key";
+    private static final String FORM = "application/x-www-form-urlencoded";
     private static final TestShop SHOP = new TestShop().start(Additions.class);
 
     @AfterAll
@@ -67,7 +76,66 @@ final class IdempotentPurchaseIT {
                 .isEmpty();
     }
 
+    /** The title is refused by Bean Validation or by the controller, which shows the form again or redirects. */
+    @ParameterizedTest
+    @CsvSource({"/books/, '', 200", "/books/, Taken, 200", "/titles/flash/, '', 302", "/titles/silent/, '', 500"})
+    void a_refused_form_is_not_saved_and_leaves_its_key_free(String path, String title, int status) throws Exception {
+        SHOP.jdbc.update("update book set title = 'Taken' where isbn = ?", SHOP.bookWithCopies(1));
+        String isbn = SHOP.bookWithCopies(1);
+        Customer editor = SHOP.visitor().signIn("user");
+
+        var refused =
+                editor.post(path + isbn, FORM, "title=" + title, KEY, isbn).get();
+
+        assertThat(refused.statusCode()).isEqualTo(status);
+        assertThat(refused.body().contains("role=\"alert\"")).isEqualTo(status == 200);
+        assertThat(titleOf(isbn)).isEqualTo("Untitled");
+        assertThat(editor.post(path + isbn, FORM, "title=" + isbn, KEY, isbn)
+                        .get()
+                        .statusCode())
+                .isEqualTo(302);
+        assertThat(titleOf(isbn)).isEqualTo(isbn);
+    }
+
+    private static String titleOf(String isbn) {
+        return SHOP.jdbc.queryForObject("select title from book where isbn = ?", String.class, isbn);
+    }
+
     static class Additions {
+        @Bean
+        Titles titles(Books books) {
+            return new Titles(books);
+        }
+
+        /** Always redirects, with the errors or without them. */
+        @Controller("titles")
+        class Titles {
+            private final Books books;
+
+            Titles(Books books) {
+                this.books = books;
+            }
+
+            @ModelAttribute
+            Book book(@PathVariable String isbn) {
+                return books.findById(isbn).orElseThrow();
+            }
+
+            @PostMapping("/titles/{mode}/{isbn}")
+            String rename(
+                    @Valid @ModelAttribute Book book,
+                    BindingResult errors,
+                    @PathVariable String mode,
+                    RedirectAttributes redirect) {
+                if (!errors.hasErrors()) {
+                    books.save(book);
+                } else if (mode.equals("flash")) {
+                    redirect.addFlashAttribute("errors", errors);
+                }
+                return "redirect:/books/{isbn}";
+            }
+        }
+
         @Bean
         UserDetailsService users() {
             return name -> User.withUsername(name).password("{noop}test").build();

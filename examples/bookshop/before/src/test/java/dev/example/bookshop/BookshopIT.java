@@ -63,7 +63,7 @@ final class BookshopIT {
     @Test
     void migration_history_pool_and_consumers_are_as_configured() {
         assertThat(SHOP.jdbc.queryForList("select script from flyway_schema_history", String.class))
-                .containsExactly("V1__init.sql");
+                .containsExactly("V1__init.sql", "V2__titles.sql");
         assertThat(SHOP.context.getBean(Flyway.class).getConfiguration().isOutOfOrder())
                 .isFalse();
         HikariDataSource pool = SHOP.context.getBean(HikariDataSource.class);

@@ -1,0 +1,1 @@
+alter table book add column title varchar(200) not null default 'Untitled';
