@@ -9,6 +9,7 @@ import dev.paysaga.stack.chaos.clients.MerchantServers;
 import dev.paysaga.stack.chaos.clients.MerchantServers.Arrival;
 import dev.paysaga.stack.chaos.clients.OrderRequestPublisher;
 import dev.paysaga.stack.chaos.clients.Promises;
+import dev.paysaga.stack.chaos.clients.UnknownRefunds;
 import dev.paysaga.stack.chaos.faults.Fault;
 import dev.paysaga.stack.chaos.faults.FaultInjector;
 import dev.paysaga.stack.chaos.faults.FaultSchedule;
@@ -314,7 +315,8 @@ public final class Chaos {
                 .map(PaymentSystem.State::name)
                 .toList();
         FailoverVerdict failovers = standbys == null ? null : new FailoverVerdict(system, standbys);
-        CardVerdict cardVerdict = cards == null ? null : new CardVerdict(system.databases(), cards, run);
+        CardVerdict cardVerdict =
+                cards == null ? null : new CardVerdict(system.databases(), cards, new UnknownRefunds(system, run), run);
         InFlight.Pending pending;
         List<Difference> broken;
         try (var requests = new OrderRequestPublisher(system, promises);

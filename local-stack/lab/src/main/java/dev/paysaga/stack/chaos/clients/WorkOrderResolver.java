@@ -71,12 +71,16 @@ public final class WorkOrderResolver {
         return decisions.size();
     }
 
-    private void post(ResolveWorkOrder decision) {
-        Answer answer = services.post(
+    Answer resolve(UUID workOrder, String action) {
+        return services.post(
                 "account",
-                "/v1/work-orders/" + decision.getWorkOrderId() + "/resolution",
-                Services.json(Map.of("action", decision.getAction(), "note", "decided by a test")),
+                "/v1/work-orders/" + workOrder + "/resolution",
+                Services.json(Map.of("action", action, "note", "decided by a test")),
                 services.token(null, List.of("ops")));
+    }
+
+    private void post(ResolveWorkOrder decision) {
+        Answer answer = resolve(decision.getWorkOrderId(), decision.getAction());
         if (!answer.ok()) {
             throw new IllegalStateException(decision + " was refused: " + answer);
         }

@@ -7,6 +7,7 @@ import dev.paysaga.sandbox.Books;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.Traffic;
 import dev.paysaga.stack.chaos.clients.CardClients;
+import dev.paysaga.stack.chaos.clients.UnknownRefunds;
 import dev.paysaga.stack.client.LedgerClient;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Sql;
@@ -24,12 +25,15 @@ import java.util.concurrent.locks.LockSupport;
  *
  * @param merchants the common prefix of the merchants' names
  */
-public record CardVerdict(Databases databases, CardClients clients, String merchants) {
+public record CardVerdict(Databases databases, CardClients clients, UnknownRefunds unknown, String merchants) {
 
     private static final int AUTHORIZED = 25;
 
     /** Longer than the longest pause between two attempts at a provider call. */
     private static final Duration SETTLING = Duration.ofMinutes(6);
+
+    /** A refund that the provider does show is found within this time, without help. */
+    private static final Duration UNKNOWN_AFTER = Duration.ofMinutes(1);
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -46,21 +50,24 @@ public record CardVerdict(Databases databases, CardClients clients, String merch
              group by order_id
             """;
 
-    /** Waits until there is no difference, up to a time limit. It requests no inquiry: account-service must find each change itself. */
+    /** Waits until there is no difference, up to a time limit. account-service must find each change itself, except for {@link UnknownRefunds}. */
     public void awaitSettled() {
-        long deadline = System.nanoTime() + SETTLING.toNanos();
+        long began = System.nanoTime();
         do {
             // Repeated, because a refund that was sent since the last round may be pending.
             clients.endFaults();
             clients.listChanges();
             LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
-        } while (!isSettled()
-                && System.nanoTime() < deadline
+        } while (!isSettled(System.nanoTime() - began > UNKNOWN_AFTER.toNanos())
+                && System.nanoTime() - began < SETTLING.toNanos()
                 && !Thread.currentThread().isInterrupted());
     }
 
-    private boolean isSettled() {
+    private boolean isSettled(boolean giveUpUnknown) {
         try {
+            if (giveUpUnknown) {
+                unknown.giveUp();
+            }
             CardAudit audit = read();
             audit.orders().forEach((id, order) -> {
                 if (order.state() == AUTHORIZED) {
@@ -106,6 +113,7 @@ public record CardVerdict(Databases databases, CardClients clients, String merch
                         .flatMap(account -> account.books().transactions().stream())
                         .filter(transaction -> transaction.category().equals("charge_failure"))
                         .count());
+        counts.put("  refunds given up as unknown", unknown.count());
         counts.put("  cents captured", sum(audit.provider(), Books.Entry::captured));
         counts.put("  cents refunded", sum(audit.provider(), Books.Entry::refunded));
         counts.put("  cents charged back", sum(audit.provider(), Books.Entry::withdrawn));
