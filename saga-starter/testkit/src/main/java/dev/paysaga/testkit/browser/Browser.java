@@ -96,6 +96,8 @@ public final class Browser implements AutoCloseable {
     public WebElement await(String selector, Duration atMost) {
         By wanted = By.cssSelector(selector);
         new WebDriverWait(driver, atMost)
+                .withMessage(() -> selector + " on a page with: "
+                        + driver.findElement(By.tagName("html")).getText())
                 .until(any -> !driver.findElements(wanted).isEmpty());
         return driver.findElement(wanted);
     }
