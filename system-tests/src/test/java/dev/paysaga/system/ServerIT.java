@@ -82,7 +82,8 @@ final class ServerIT {
                 .toList());
         assertThat(commands).hasSize(3).allMatch(command -> !command.matches("(?s).*(&&|;|\\|).*"));
 
-        passphrase = find("Backup passphrase (\\w+)", SERVER.succeed(commands.pop()));
+        // As the answer "none", which the guide gives to an operator who works alone.
+        passphrase = find("Backup passphrase (\\w+)", SERVER.succeed(commands.pop() + " --no-approval-limits"));
         browser.driver().get(find("(https://\\S+#\\S+)", SERVER.succeed(commands.pop())));
         browser.await("#passkey button", WAIT).click();
         browser.await("body:not(:has(#passkey)) nav", WAIT);
