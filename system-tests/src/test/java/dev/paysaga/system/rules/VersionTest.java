@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files that Maven does not filter name the version of the root POM. */
 final class VersionTest {
 
-    private static final Pattern VERSION =
-            Pattern.compile("(paysaga/[\\w-]+:|newTag: |archetypeVersion=|target/paysaga-|<version>)\\d+\\.\\d+\\.\\d+");
+    private static final Pattern VERSION = Pattern.compile(
+            "(paysaga/[\\w-]+:|newTag: |archetypeVersion=|target/paysaga-|<version>)\\d+\\.\\d+\\.\\d+");
 
     @ParameterizedTest
     @ValueSource(
