@@ -808,7 +808,7 @@
             <!-- -Pfull: every test that .ci/run runs. -->
             <id>full</id>
             <properties>
-                <build.plan>Every test except the nightly ones: about an hour on 2 cores.</build.plan>
+                <build.plan>Every test except the nightly ones: over an hour on 2 cores.</build.plan>
                 <tests.excluded>nightly</tests.excluded>
                 <test.module.limit.seconds>4800</test.module.limit.seconds>
                 <compatibility.skip>false</compatibility.skip>
