@@ -24,7 +24,7 @@ final class JsonFormatTest {
     private static final ZonedDateTime HELSINKI = ZonedDateTime.parse("2027-01-01T00:30+02:00[Europe/Helsinki]");
 
     sealed interface Untyped {
-        record Cash(int cents) implements Untyped {}
+        record Leaf(int value) implements Untyped {}
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
@@ -34,7 +34,7 @@ final class JsonFormatTest {
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
     sealed interface TypedWithUntyped {
-        record Paid(Untyped by) implements TypedWithUntyped {}
+        record Node(Untyped by) implements TypedWithUntyped {}
     }
 
     static final class NoCreator {
@@ -56,7 +56,7 @@ final class JsonFormatTest {
             Map<String, List<ZonedDateTime>> nested,
             Typed polymorphic,
             String text,
-            BigDecimal amount) {}
+            BigDecimal number) {}
 
     record At(ZonedDateTime at) {}
 
@@ -74,7 +74,7 @@ final class JsonFormatTest {
 
     record InMap(Map<String, Untyped[]> bad) {}
 
-    record InSubtype(TypedWithUntyped payment) {}
+    record InSubtype(TypedWithUntyped content) {}
 
     record Stream(InputStream bad) {}
 

@@ -107,7 +107,7 @@ record HandlerMethod(String bean, Class<?> beanClass, Method method, String topi
         return method.getParameterTypes()[0];
     }
 
-    /** With its type arguments, as in {@code Envelope<Billed>}. */
+    /** With its type arguments, as in {@code Envelope<Letter>}. */
     Type eventType() {
         return GenericTypeResolver.resolveType(method.getGenericParameterTypes()[0], beanClass);
     }

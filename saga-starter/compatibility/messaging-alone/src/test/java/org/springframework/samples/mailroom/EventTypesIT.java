@@ -45,7 +45,7 @@ final class EventTypesIT {
     }
 
     sealed interface Postage {
-        record Stamp(int cents) implements Postage {}
+        record Stamp(int value) implements Postage {}
     }
 
     record Franked(List<Postage> postage) {}
