@@ -300,7 +300,7 @@ public final class Stack implements PaymentSystem, Standbys {
         var names = new ArrayList<String>();
         processes(Map.of()).forEach(process -> names.add(process.name()));
         started.stream().filter(name -> !names.contains(name)).forEach(names::add);
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = threadPerProcess()) {
             return names.stream()
                     .map(name -> CompletableFuture.supplyAsync(() -> state(name, started.contains(name)), threads))
                     .toList()
@@ -308,6 +308,14 @@ public final class Stack implements PaymentSystem, Standbys {
                     .map(CompletableFuture::join)
                     .toList();
         }
+    }
+
+    /**
+     * Not virtual threads: one that waits for a class's initializer keeps its carrier. These tasks initialize the same drivers and
+     * loggers all at once, so on two cores no carrier may be left for the thread that holds the initializer's lock.
+     */
+    private static ExecutorService threadPerProcess() {
+        return Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
     }
 
     private State state(String name, boolean started) {
@@ -339,7 +347,7 @@ public final class Stack implements PaymentSystem, Standbys {
     private void startTogether(List<StackProcess> processes) {
         long begin = System.nanoTime();
         Map<String, CompletableFuture<Void>> started = new LinkedHashMap<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = threadPerProcess()) {
             for (StackProcess process : processes) {
                 CompletableFuture<?>[] needed =
                         process.needs().stream().map(started::get).toArray(CompletableFuture<?>[]::new);
@@ -396,7 +404,7 @@ public final class Stack implements PaymentSystem, Standbys {
     }
 
     private void stopTogether(List<String> names) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = threadPerProcess()) {
             joinAll(names.stream()
                     .map(name -> CompletableFuture.runAsync(
                             () -> launcher.stop(name, process(name).stopSignal()), threads))
