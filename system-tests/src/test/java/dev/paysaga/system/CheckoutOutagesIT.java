@@ -50,6 +50,7 @@ class CheckoutOutagesIT {
         returned.awaitStatus("PARTIALLY_REFUNDED");
         fetch(slow);
         awaitProof(slow, 1000);
+        CardShop.assertReconciled(); // nobody waits for a debit, which takes days
 
         STACK.kill("account");
         late.reachDeadline();

@@ -47,9 +47,11 @@ public final class InFlight {
                                   and b.due_at is not null and b.seq < d.seq)
             """;
 
-    /** Without card orders that wait for their payer or, as AUTHORIZED (25), for their merchant. */
-    private static final String DEADLINES =
-            "select count(*) from orders where deadline_at is not null and action_url is null and state <> 25";
+    /** Without orders that wait for their payer, for a processing payment or, as AUTHORIZED (25), for their merchant. */
+    private static final String DEADLINES = """
+            select count(*) from orders
+             where deadline_at is not null and action_url is null and not processing and state <> 25
+            """;
 
     private static final String DUE_CARDS =
             "select count(*) from card_payments join provider_accounts using (provider_account_id) where due_at <= now()";
