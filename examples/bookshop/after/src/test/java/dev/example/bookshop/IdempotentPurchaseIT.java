@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.persistence.EntityManager;
 import jakarta.validation.Valid;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
@@ -31,7 +33,13 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 final class IdempotentPurchaseIT {
     private static final String KEY = "Idempotency-Key";
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final TestShop SHOP = new TestShop().start(Additions.class);
+    private static final TestShop SHOP = new TestShop();
+
+    @BeforeAll
+    static void start() {
+        SHOP.properties.put("saga.idempotency.excluded-paths", "/previews/**");
+        SHOP.start(Additions.class);
+    }
 
     @AfterAll
     static void stop() {
@@ -97,6 +105,18 @@ final class IdempotentPurchaseIT {
         assertThat(titleOf(isbn)).isEqualTo(isbn);
     }
 
+    @Test
+    void a_preview_on_an_excluded_route_is_not_saved() throws Exception {
+        String isbn = SHOP.bookWithCopies(1);
+        Customer editor = SHOP.visitor().signIn("user");
+
+        var preview =
+                editor.post("/previews/" + isbn, FORM, "title=Draft", KEY, isbn).get();
+
+        assertThat(preview.body()).isEqualTo("Draft");
+        assertThat(titleOf(isbn)).isEqualTo("Untitled");
+    }
+
     private static String titleOf(String isbn) {
         return SHOP.jdbc.queryForObject("select title from book where isbn = ?", String.class, isbn);
     }
@@ -107,7 +127,6 @@ final class IdempotentPurchaseIT {
             return new Titles(books);
         }
 
-        /** Always redirects, with the errors or without them. */
         @Controller("titles")
         class Titles {
             private final Books books;
@@ -121,6 +140,13 @@ final class IdempotentPurchaseIT {
                 return books.findById(isbn).orElseThrow();
             }
 
+            @PostMapping(path = "/previews/{isbn}", produces = "text/plain")
+            @ResponseBody
+            String preview(@Valid @ModelAttribute Book book) {
+                return book.getTitle();
+            }
+
+            /** Always redirects, with the errors or without them. */
             @PostMapping("/titles/{mode}/{isbn}")
             String rename(
                     @Valid @ModelAttribute Book book,
