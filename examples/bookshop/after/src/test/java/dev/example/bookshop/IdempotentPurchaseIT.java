@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Idempotency keys with form login, JPA and open-in-view. */
+/** Idempotency keys with form login, JPA and open-in-view. JPA saves every change, as it did in 0.3.0. */
 @Tag("full")
 final class IdempotentPurchaseIT {
     private static final String KEY = "Idempotency-Key";
@@ -38,6 +38,7 @@ final class IdempotentPurchaseIT {
     @BeforeAll
     static void start() {
         SHOP.properties.put("saga.idempotency.excluded-paths", "/previews/**");
+        SHOP.properties.put("saga.idempotency.explicit-saves", ""); // unset
         SHOP.start(Additions.class);
     }
 
@@ -117,6 +118,18 @@ final class IdempotentPurchaseIT {
         assertThat(titleOf(isbn)).isEqualTo("Untitled");
     }
 
+    @Test
+    void a_change_is_saved_without_a_transaction_of_the_application() throws Exception {
+        String isbn = SHOP.bookWithCopies(1);
+
+        SHOP.visitor()
+                .signIn("user")
+                .post("/implicit/" + isbn, FORM, "title=Final", KEY, isbn)
+                .get();
+
+        assertThat(titleOf(isbn)).isEqualTo("Final");
+    }
+
     private static String titleOf(String isbn) {
         return SHOP.jdbc.queryForObject("select title from book where isbn = ?", String.class, isbn);
     }
@@ -140,7 +153,9 @@ final class IdempotentPurchaseIT {
                 return books.findById(isbn).orElseThrow();
             }
 
-            @PostMapping(path = "/previews/{isbn}", produces = "text/plain")
+            @PostMapping(
+                    path = {"/previews/{isbn}", "/implicit/{isbn}"},
+                    produces = "text/plain")
             @ResponseBody
             String preview(@Valid @ModelAttribute Book book) {
                 return book.getTitle();

@@ -19,8 +19,8 @@ import org.springframework.web.servlet.support.RequestContextUtils;
 /**
  * Applies the outcome of a controller to the request's transaction.
  *
- * <p>It flushes JPA's changes while Spring MVC still handles the request. The commit comes later, in {@link IdempotentPost}, where a
- * violated constraint would bypass the application's exception handlers.
+ * <p>Without {@link ExplicitSaves}, it flushes JPA's changes while Spring MVC still handles the request. The commit comes later, in
+ * {@link IdempotentPost}, where a violated constraint would bypass the application's exception handlers.
  */
 final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionResolver, Ordered {
     private static final String ATTRIBUTE = ControllerOutcome.class.getName();
@@ -28,14 +28,22 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
     private static final String FORM_REFUSED = ATTRIBUTE + ".formRefused";
 
     /** @param entityForms see {@link EntityForms} */
-    private record Effect(TransactionStatus transaction, BufferedResponse response, List<DataBinder> entityForms) {}
+    private record Effect(
+            TransactionStatus transaction,
+            BufferedResponse response,
+            boolean savesEveryChange,
+            List<DataBinder> entityForms) {}
 
-    static void register(HttpServletRequest request, TransactionStatus transaction, BufferedResponse response) {
-        request.setAttribute(ATTRIBUTE, new Effect(transaction, response, new ArrayList<>()));
+    static void register(
+            HttpServletRequest request,
+            TransactionStatus transaction,
+            BufferedResponse response,
+            boolean savesEveryChange) {
+        request.setAttribute(ATTRIBUTE, new Effect(transaction, response, savesEveryChange, new ArrayList<>()));
     }
 
-    static boolean isRegistered(HttpServletRequest request) {
-        return request.getAttribute(ATTRIBUTE) != null;
+    static boolean savesEveryChange(HttpServletRequest request) {
+        return request.getAttribute(ATTRIBUTE) instanceof Effect effect && effect.savesEveryChange();
     }
 
     static void watch(HttpServletRequest request, DataBinder entityForm) {
@@ -75,7 +83,7 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
         try {
             if (refusesForm(request, view, effect)) {
                 request.setAttribute(FORM_REFUSED, true);
-            } else if (!effect.transaction().isRollbackOnly()) {
+            } else if (effect.savesEveryChange() && !effect.transaction().isRollbackOnly()) {
                 effect.transaction().flush();
             }
         } catch (RuntimeException e) {

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.InitBinder;
 
 /**
- * Finds forms that are bound to a managed JPA entity. In the transaction of a request with a key, JPA would save their input even
+ * Finds forms that are bound to a managed JPA entity. Without {@link ExplicitSaves}, a request with a key would save their input even
  * if the controller refuses it.
  */
 @ControllerAdvice
@@ -23,7 +23,7 @@ final class EntityForms {
     void watch(WebDataBinder binder, HttpServletRequest request) {
         Object form = binder.getTarget();
         if (form == null
-                || !ControllerOutcome.isRegistered(request)
+                || !ControllerOutcome.savesEveryChange(request)
                 || AnnotationUtils.findAnnotation(form.getClass(), Entity.class) == null) {
             return;
         }

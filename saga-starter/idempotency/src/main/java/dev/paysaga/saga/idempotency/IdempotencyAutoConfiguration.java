@@ -51,7 +51,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ConditionalOnBean({JdbcClient.class, PlatformTransactionManager.class})
 @ConditionalOnBooleanProperty(name = "saga.idempotency.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({IdempotencyProperties.class, RequestProperties.class})
-@Import(SagaDatabaseConfiguration.class)
+@Import({SagaDatabaseConfiguration.class, ExplicitSavesConfiguration.class})
 @Conditional(SagaSwitch.On.class)
 public class IdempotencyAutoConfiguration {
 
@@ -107,6 +107,7 @@ public class IdempotencyAutoConfiguration {
             SagaDatabase database,
             ObjectProvider<GroupedPost<?>> grouped,
             PlatformTransactionManager transactions,
+            ObjectProvider<ExplicitSaves> explicitSaves,
             ObjectProvider<ProblemWriter> problems,
             ObjectProvider<MeterRegistry> registry) {
         boolean standalone = IntegrationProperties.isStandalone(environment);
@@ -138,6 +139,7 @@ public class IdempotencyAutoConfiguration {
                 keys,
                 groups,
                 transactions,
+                explicitSaves.getIfAvailable(),
                 problems.getIfAvailable(() -> new ProblemWriter(JsonMapper.shared())),
                 new KeyMetrics(meters));
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -65,6 +66,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
     private final KeyStore keys;
     private final List<PostGroups<?>> groups;
     private final PlatformTransactionManager transactions;
+    private final @Nullable ExplicitSaves explicitSaves;
     private final ProblemWriter problems;
     private final KeyMetrics metrics;
 
@@ -76,6 +78,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             KeyStore keys,
             List<PostGroups<?>> groups,
             PlatformTransactionManager transactions,
+            @Nullable ExplicitSaves explicitSaves,
             ProblemWriter problems,
             KeyMetrics metrics) {
         this.covered = covered;
@@ -84,6 +87,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
         this.keys = keys;
         this.groups = groups;
         this.transactions = transactions;
+        this.explicitSaves = explicitSaves;
         this.problems = problems;
         this.metrics = metrics;
     }
@@ -182,7 +186,12 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             throws ServletException, IOException {
         TransactionStatus effect = transactions.getTransaction(TransactionDefinition.withDefaults());
         try {
-            ControllerOutcome.register(request, effect, buffered);
+            // In an outer transaction, such as a test's, JPA also saves every change without a key.
+            ExplicitSaves saves = effect.isNewTransaction() ? explicitSaves : null;
+            if (saves != null) {
+                saves.applyTo(request);
+            }
+            ControllerOutcome.register(request, effect, buffered, saves == null);
             chain.doFilter(request, buffered);
             boolean undone =
                     effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;

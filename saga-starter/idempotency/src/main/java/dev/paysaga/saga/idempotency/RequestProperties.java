@@ -4,6 +4,7 @@ import dev.paysaga.saga.web.Addresses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.http.server.PathContainer;
@@ -18,12 +19,14 @@ import org.springframework.web.util.pattern.PathPatternParser;
  * @param required Whether a POST without a key gets 400. If false, it is handled without protection against duplicates.
  * @param excludedPaths Path patterns within saga.idempotency.paths for which keys are ignored.
  * @param maxBody With saga.standalone, the largest body of a request with a key. Larger ones get 413.
+ * @param explicitSaves Whether JPA saves only what it would save without a key. If false, or unset with a warning, it saves every change to a loaded entity.
  */
 @ConfigurationProperties("saga.idempotency")
 record RequestProperties(
         @DefaultValue("true") boolean required,
         @DefaultValue List<String> excludedPaths,
-        @DefaultValue("10MB") DataSize maxBody) {
+        @DefaultValue("10MB") DataSize maxBody,
+        @Nullable Boolean explicitSaves) {
     RequestProperties {
         Assert.isTrue(
                 !maxBody.isNegative() && maxBody.toGigabytes() < 1,

@@ -1,0 +1,132 @@
+package dev.example.bookshop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.orm.jpa.support.OpenEntityManagerInViewFilter;
+
+/** Sends each request with and without an Idempotency-Key, and compares what JPA saved. */
+@Tag("full")
+@ParameterizedClass
+@EnumSource
+final class ExplicitSavesIT {
+    enum OpenInView {
+        INTERCEPTOR,
+        FILTER,
+        OFF
+    }
+
+    private record Result(int status, String body, Map<String, Object> row) {}
+
+    private static final String KEY = "Idempotency-Key";
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    private static TestShop shop;
+    private static Customer editor;
+
+    private final OpenInView openInView;
+
+    ExplicitSavesIT(OpenInView openInView) {
+        this.openInView = openInView;
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void start(OpenInView openInView) throws Exception {
+        shop = new TestShop();
+        shop.properties.put("spring.jpa.open-in-view", openInView == OpenInView.INTERCEPTOR);
+        shop.properties.put("saga.consumer.enabled", false);
+        if (openInView == OpenInView.FILTER) {
+            shop.start(EditingStyles.class, OpenEntityManagerInViewFilter.class);
+        } else {
+            shop.start(EditingStyles.class);
+        }
+        editor = shop.visitor().signIn("user");
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        shop.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # route,          title, status, with open-in-view, without
+            save,             New,   200,    New,               New
+            preview,          New,   200,    Untitled,          Untitled
+            query,            New,   200,    Untitled,          Untitled
+            load-again,       New,   200,    Untitled,          Untitled
+            hide-errors,      '',    200,    Untitled,          Untitled
+            refuse,           New,   422,    Untitled,          Untitled
+            mask,             New,   200,    New,               New
+            save-twice,       New,   200,    Second,            Second
+            save-another,     New,   200,    New,               Untitled
+            dirty-check,      New,   200,    Changed,           Changed
+            read-own-write,   New,   200,    New,               New
+            read-only,        New,   200,    Untitled,          Untitled
+            supports,         New,   200,    Untitled,          Untitled
+            separate,         New,   200,    Separate,          Untitled
+            no-transaction,   New,   500,    Untitled,          Untitled
+            violate,          New,   409,    Untitled,          Untitled
+            publish-and-mask, New,   200,    New,               New
+            lock,             New,   200,    New,               New
+            # The listener runs after the flush of save(), so a new title would add a version.
+            listener,         Untitled, 200, Reviewed,          Reviewed
+            """)
+    void a_key_changes_neither_the_response_nor_the_row(
+            String route, String title, int status, String withOpenInView, String without) throws Exception {
+        Result plain = post(route, title);
+
+        assertThat(plain.status()).isEqualTo(status);
+        assertThat(plain.row()).containsEntry("title", openInView == OpenInView.OFF ? without : withOpenInView);
+        assertThat(postWithKey(route, title)).isEqualTo(plain);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listener", "lock"})
+    void a_change_that_cannot_be_discarded_safely_fails_the_request(String route) throws Exception {
+        Result refused = postWithKey(route + "?mask=true", "New");
+
+        assertThat(refused.status()).isEqualTo(500);
+        assertThat(refused.row()).containsEntry("title", "Untitled");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Taken"})
+    void a_refused_form_is_shown_again_and_not_saved(String title) throws Exception {
+        shop.jdbc.update("update book set title = 'Taken' where isbn = ?", shop.bookWithCopies(1));
+        String isbn = shop.bookWithCopies(1);
+
+        var refused =
+                editor.post("/books/" + isbn, FORM, "title=" + title, KEY, isbn).get();
+
+        assertThat(refused.body()).contains("role=\"alert\"");
+        assertThat(shop.jdbc.queryForMap("select title from book where isbn = ?", isbn))
+                .containsValue("Untitled");
+    }
+
+    private static Result postWithKey(String route, String title) throws Exception {
+        return post(route, title, KEY, UUID.randomUUID().toString());
+    }
+
+    private static Result post(String route, String title, String... headers) throws Exception {
+        String isbn = shop.bookWithCopies(1);
+        var response = editor.post("/styles/" + isbn + "/" + route, FORM, "title=" + title, headers)
+                .get();
+        return new Result(
+                response.statusCode(),
+                response.statusCode() == 500 ? "" : response.body(),
+                shop.jdbc.queryForMap(
+                        "select title, version, (select count(*) from purchase where isbn = book.isbn) from book"
+                                + " where isbn = ?",
+                        isbn));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.example.bookshop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.orm.jpa.JpaTransactionManager;
+
+/** What {@code saga.idempotency.explicit-saves} does to the application's transaction manager. */
+@Tag("full")
+final class TransactionManagerIT {
+    @AutoClose
+    private final TestShop shop = new TestShop();
+
+    TransactionManagerIT() {
+        shop.properties.put("saga.consumer.enabled", false);
+    }
+
+    @Test
+    void it_keeps_its_settings() {
+        shop.properties.put("spring.transaction.default-timeout", 42);
+
+        assertThat(shop.start().context.getBean(JpaTransactionManager.class).getDefaultTimeout())
+                .isEqualTo(42);
+    }
+
+    @Test
+    void a_subclass_stops_the_start() {
+        assertThatThrownBy(() -> shop.start(OwnManager.class))
+                .rootCause()
+                .hasMessageContainingAll("saga.idempotency.explicit-saves", OwnManager.class.getName());
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void without_the_setting_a_subclass_starts_with_a_warning(CapturedOutput log) {
+        shop.properties.put("saga.idempotency.explicit-saves", "");
+
+        shop.start(OwnManager.class);
+
+        assertThat(log.getAll()).containsOnlyOnce("Set saga.idempotency.explicit-saves=true");
+    }
+
+    static class OwnManager {
+        @Bean
+        JpaTransactionManager transactionManager() {
+            return new JpaTransactionManager() {};
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.paysaga.saga.idempotency;
+
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Tells {@link RequestEntities} about the transactions that join a request's. Spring reports these to subclasses only, not to
+ * listeners or synchronizations.
+ */
+final class JoinReportingTransactionManager extends JpaTransactionManager {
+    private static final long serialVersionUID = 1;
+
+    JoinReportingTransactionManager(JpaTransactionManager settings) {
+        ReflectionUtils.shallowCopyFieldState(settings, this);
+        setJpaPropertyMap(settings.getJpaPropertyMap()); // final, and therefore not copied
+    }
+
+    @Override
+    protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
+        super.prepareSynchronization(status, definition);
+        RequestEntities entities = RequestEntities.current(obtainEntityManagerFactory());
+        if (entities != null && definition.getPropagationBehavior() != TransactionDefinition.PROPAGATION_SUPPORTS) {
+            entities.joined(status);
+        }
+    }
+
+    @Override
+    protected void prepareForCommit(DefaultTransactionStatus status) {
+        RequestEntities entities = RequestEntities.current(obtainEntityManagerFactory());
+        if (entities != null) {
+            entities.committing(status);
+        }
+    }
+}
