@@ -3,31 +3,41 @@ package dev.example.bookshop;
 import dev.paysaga.saga.outbox.EventPublisher;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.validation.BindingResult;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Ways in which controllers treat a form that is bound to a loaded entity. */
-class EditingStyles {
+class EditingStyles implements WebMvcConfigurer {
     private final Books books;
+    private final JdbcTemplate jdbc;
     private final EntityManager entities;
     private final TransactionTemplate transaction;
     private final TransactionTemplate separate;
@@ -36,11 +46,13 @@ class EditingStyles {
 
     EditingStyles(
             Books books,
+            JdbcTemplate jdbc,
             EntityManager entities,
             PlatformTransactionManager transactions,
             ApplicationEventPublisher listeners,
             EventPublisher events) {
         this.books = books;
+        this.jdbc = jdbc;
         this.entities = entities;
         this.listeners = listeners;
         this.events = events;
@@ -52,6 +64,33 @@ class EditingStyles {
     @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
     void review(Book book) {
         book.setTitle("Reviewed");
+    }
+
+    @TransactionalEventListener
+    void count(Checkout.BookSold sale) {
+        separate.executeWithoutResult(status -> entities.persist(new Purchase(sale.isbn(), sale.copies())));
+    }
+
+    @TransactionalEventListener(fallbackExecution = true)
+    void store(Purchase purchase) {
+        transaction.executeWithoutResult(status -> entities.persist(purchase));
+    }
+
+    /** Loads the book before open-in-view begins. */
+    @Override
+    public void addInterceptors(InterceptorRegistry interceptors) {
+        HandlerInterceptor loading = new HandlerInterceptor() {
+            @Override
+            public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+                String isbn = request.getRequestURI().split("/", -1)[2];
+                request.setAttribute("early", books.findById(isbn).orElseThrow());
+                return true;
+            }
+        };
+        interceptors
+                .addInterceptor(loading)
+                .addPathPatterns("/styles/*/intercepted")
+                .order(-1);
     }
 
     @Bean
@@ -146,6 +185,7 @@ class EditingStyles {
         @PostMapping("/separate")
         void separate(Book book) {
             separate.executeWithoutResult(status -> book.setTitle("Separate"));
+            book.setTitle("***");
         }
 
         @PostMapping("/no-transaction")
@@ -169,22 +209,86 @@ class EditingStyles {
         }
 
         @PostMapping("/listener")
-        void listener(Book book, boolean mask) {
+        void listener(Book book) {
             transaction.executeWithoutResult(status -> listeners.publishEvent(books.save(book)));
-            readBack(book, mask);
+            book(book.isbn).setTitle("***");
+        }
+
+        @PostMapping("/listener-and-save")
+        void listenerAndSave(Book book) {
+            transaction.executeWithoutResult(status -> listeners.publishEvent(books.save(book)));
+            jdbc.update("update book set copies = 0 where isbn = ?", book.isbn);
+            Book loaded = book(book.isbn);
+            loaded.setTitle("Second");
+            books.save(loaded);
+        }
+
+        @PostMapping("/after-commit")
+        @Transactional
+        void afterCommit(Book book) {
+            listeners.publishEvent(new Checkout.BookSold(books.save(book).isbn, 1));
+        }
+
+        @PostMapping("/fallback")
+        void fallback(Book book) {
+            listeners.publishEvent(new Purchase(books.save(book).isbn, 1));
+        }
+
+        @PostMapping("/intercepted")
+        void intercepted(Book book, @RequestAttribute Book early) {
+            early.copies = 0;
+            books.save(book);
+        }
+
+        @PostMapping("/not-supported")
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        String notSupported(Book book) {
+            return book.title;
         }
 
         @PostMapping("/lock")
-        void lock(Book book, boolean mask) {
+        void lock(Book book) {
             transaction.executeWithoutResult(
-                    status -> entities.lock(books.save(book), LockModeType.OPTIMISTIC_FORCE_INCREMENT));
-            readBack(book, mask);
+                    status -> entities.lock(book(book.isbn), LockModeType.OPTIMISTIC_FORCE_INCREMENT));
+            book(book.isbn).setTitle("***");
         }
 
-        private void readBack(Book book, boolean mask) {
-            Book loaded = book(book.isbn);
-            if (mask) {
-                loaded.setTitle("***");
+        @PostMapping("/lose-lock")
+        void loseLock(Book book, LockModeType mode) {
+            transaction.executeWithoutResult(status -> {
+                entities.lock(book(book.isbn), mode);
+                separate.executeWithoutResult(other -> book(book.isbn).setTitle("Other"));
+                entities.persist(new Purchase(book.isbn, 1));
+            });
+            book(book.isbn).setTitle("***");
+        }
+
+        @PostMapping("/callback")
+        void callback(Book book, boolean again) {
+            transaction.executeWithoutResult(status ->
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void beforeCommit(boolean readOnly) {
+                            books.save(book);
+                        }
+                    }));
+            if (again) {
+                saveAnother(book);
+            }
+        }
+
+        @PostMapping("/callback-if-possible")
+        void callbackIfPossible(Book book) {
+            var callback = new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    saveAnother(book);
+                }
+            };
+            if (TransactionSynchronizationManager.isSynchronizationActive()) {
+                TransactionSynchronizationManager.registerSynchronization(callback);
+            } else {
+                callback.beforeCommit(false);
             }
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -59,27 +60,35 @@ final class ExplicitSavesIT {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # route,          title, status, with open-in-view, without
-            save,             New,   200,    New,               New
-            preview,          New,   200,    Untitled,          Untitled
-            query,            New,   200,    Untitled,          Untitled
-            load-again,       New,   200,    Untitled,          Untitled
-            hide-errors,      '',    200,    Untitled,          Untitled
-            refuse,           New,   422,    Untitled,          Untitled
-            mask,             New,   200,    New,               New
-            save-twice,       New,   200,    Second,            Second
-            save-another,     New,   200,    New,               Untitled
-            dirty-check,      New,   200,    Changed,           Changed
-            read-own-write,   New,   200,    New,               New
-            read-only,        New,   200,    Untitled,          Untitled
-            supports,         New,   200,    Untitled,          Untitled
-            separate,         New,   200,    Separate,          Untitled
-            no-transaction,   New,   500,    Untitled,          Untitled
-            violate,          New,   409,    Untitled,          Untitled
-            publish-and-mask, New,   200,    New,               New
-            lock,             New,   200,    New,               New
-            # The listener runs after the flush of save(), so a new title would add a version.
-            listener,         Untitled, 200, Reviewed,          Reviewed
+            # route,                                   title,    status, with open-in-view, without
+            save,                                      New,      200,    New,               New
+            preview,                                   New,      200,    Untitled,          Untitled
+            query,                                     New,      200,    Untitled,          Untitled
+            load-again,                                New,      200,    Untitled,          Untitled
+            hide-errors,                               '',       200,    Untitled,          Untitled
+            refuse,                                    New,      422,    Untitled,          Untitled
+            mask,                                      New,      200,    New,               New
+            save-twice,                                New,      200,    Second,            Second
+            save-another,                              New,      200,    New,               Untitled
+            dirty-check,                               New,      200,    Changed,           Changed
+            read-own-write,                            New,      200,    New,               New
+            read-only,                                 New,      200,    Untitled,          Untitled
+            supports,                                  New,      200,    Untitled,          Untitled
+            separate,                                  New,      200,    Separate,          Untitled
+            no-transaction,                            New,      500,    Untitled,          Untitled
+            violate,                                   New,      409,    Untitled,          Untitled
+            publish-and-mask,                          New,      200,    New,               New
+            listener,                                  New,      200,    Reviewed,          Reviewed
+            listener-and-save,                         New,      200,    Second,            Second
+            after-commit,                              New,      200,    New,               New
+            fallback,                                  New,      200,    New,               New
+            callback,                                  New,      200,    New,               New
+            intercepted,                               New,      200,    New,               New
+            not-supported,                             New,      200,    Untitled,          Untitled
+            callback-if-possible,                      Untitled, 200,    Untitled,          Untitled
+            lock,                                      Untitled, 200,    Untitled,          Untitled
+            lose-lock?mode=OPTIMISTIC,                 Untitled, 500,    Other,             Other
+            lose-lock?mode=OPTIMISTIC_FORCE_INCREMENT, Untitled, 500,    Other,             Other
             """)
     void a_key_changes_neither_the_response_nor_the_row(
             String route, String title, int status, String withOpenInView, String without) throws Exception {
@@ -90,10 +99,9 @@ final class ExplicitSavesIT {
         assertThat(postWithKey(route, title)).isEqualTo(plain);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"listener", "lock"})
-    void a_change_that_cannot_be_discarded_safely_fails_the_request(String route) throws Exception {
-        Result refused = postWithKey(route + "?mask=true", "New");
+    @Test
+    void a_transaction_that_a_custom_callback_could_miss_fails_the_request() throws Exception {
+        Result refused = postWithKey("callback?again=true", "New");
 
         assertThat(refused.status()).isEqualTo(500);
         assertThat(refused.row()).containsEntry("title", "Untitled");
@@ -125,7 +133,7 @@ final class ExplicitSavesIT {
                 response.statusCode(),
                 response.statusCode() == 500 ? "" : response.body(),
                 shop.jdbc.queryForMap(
-                        "select title, version, (select count(*) from purchase where isbn = book.isbn) from book"
+                        "select title, copies, version, (select count(*) from purchase where isbn = book.isbn) from book"
                                 + " where isbn = ?",
                         isbn));
     }

@@ -9,8 +9,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.hibernate.FlushMode;
-import org.hibernate.event.spi.EventSource;
+import org.hibernate.LockMode;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.TransactionStatus;
@@ -21,7 +23,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Makes JPA save in a request's transaction what it would save without it.
  *
  * <p>Only the application's own read-write transactions flush. A change outside them reaches the next one with open-in-view, and is
- * discarded otherwise. Where discarding could also lose a wanted change, the request fails instead.
+ * discarded otherwise. The request's own commit flushes nothing.
  */
 final class RequestEntities implements TransactionSynchronization {
     private static final Set<String> WRITES = Set.of("persist", "merge", "remove", "flush");
@@ -29,31 +31,32 @@ final class RequestEntities implements TransactionSynchronization {
     private final EntityManagerFactory factory;
     private final BooleanSupplier openInView;
     private final EntityManagerHolder holder;
-    private final EventSource session;
+    private final Session session;
     private final FlushMode flushMode;
+    private final JoinedCallbacks callbacks = new JoinedCallbacks(this);
 
     /** The application's latest transaction that would have been a new one. */
     private @Nullable TransactionStatus outermost;
 
-    private boolean neededAtCommit;
-    private boolean flushIsOwed;
-    private boolean ended;
+    private boolean viewIsOpen;
+    private boolean suspended;
+    private boolean committedSeparately;
 
     private RequestEntities(EntityManagerFactory factory, BooleanSupplier openInView) {
         this.factory = factory;
         this.openInView = openInView;
         holder = (EntityManagerHolder) requireNonNull(TransactionSynchronizationManager.getResource(factory));
-        session = holder.getEntityManager().unwrap(EventSource.class);
+        session = holder.getEntityManager().unwrap(Session.class);
         flushMode = session.getHibernateFlushMode();
     }
 
     /** @param openInView whether entities would, at that moment, stay managed between transactions */
     static void begin(EntityManagerFactory factory, BooleanSupplier openInView) {
         var entities = new RequestEntities(factory, openInView);
-        TransactionSynchronizationManager.registerSynchronization(entities);
+        entities.callbacks.register();
         TransactionSynchronizationManager.bindResource(RequestEntities.class, entities);
         entities.bind(new ActiveHolder(entities.watched()));
-        entities.session.setHibernateFlushMode(FlushMode.MANUAL);
+        entities.leaveTransaction();
     }
 
     static @Nullable RequestEntities current(EntityManagerFactory factory) {
@@ -64,92 +67,105 @@ final class RequestEntities implements TransactionSynchronization {
     }
 
     void joined(TransactionStatus transaction) {
-        if (!inTransaction()) {
-            detachUnlessOpenInView();
-            outermost = transaction;
-            session.setHibernateFlushMode(transaction.isReadOnly() ? FlushMode.MANUAL : flushMode);
+        if (suspended || inTransaction()) {
+            return;
         }
+        if (!transaction.isReadOnly()) {
+            callbacks.customBeforeCommit().ifPresent(this::refuseTransactionAfter);
+        }
+        detachAsWithoutKey(true);
+        outermost = transaction;
+        session.setHibernateFlushMode(transaction.isReadOnly() ? FlushMode.MANUAL : flushMode);
+        TransactionSynchronizationManager.setActualTransactionActive(true);
     }
 
     void committing(TransactionStatus transaction) {
-        if (transaction.equals(outermost)) {
-            if (session.getHibernateFlushMode() != FlushMode.MANUAL && !transaction.isRollbackOnly()) {
-                transaction.flush();
-                flushIsOwed = false;
-            }
-            session.setHibernateFlushMode(FlushMode.MANUAL);
+        if (suspended) {
+            committedSeparately |= transaction.isNewTransaction() && !transaction.isReadOnly();
+        } else if (transaction.equals(outermost) && !transaction.isRollbackOnly()) {
+            callbacks.prepare(transaction.isReadOnly(), () -> {
+                if (session.getHibernateFlushMode() != FlushMode.MANUAL) {
+                    transaction.flush();
+                }
+            });
+            leaveTransaction();
         }
     }
 
     @Override
     public void suspend() {
-        TransactionSynchronizationManager.unbindResourceIfPossible(RequestEntities.class);
+        suspended = true;
+        committedSeparately = false;
     }
 
     /** With open-in-view and no key, a {@code REQUIRES_NEW} method would have saved the request's entities. */
     @Override
     public void resume() {
-        if (!ended) {
-            TransactionSynchronizationManager.bindResource(RequestEntities.class, this);
-            flushIsOwed = flushIsOwed || (!inTransaction() && openInView.getAsBoolean() && session.isDirty());
+        suspended = false;
+        if (committedSeparately && viewIsOpen && !inTransaction()) {
+            try {
+                session.flush();
+            } catch (RuntimeException e) { // Spring would drop all synchronizations
+                session.getTransaction().setRollbackOnly();
+                LoggerFactory.getLogger(getClass()).error("The flush after a REQUIRES_NEW transaction failed", e);
+            }
         }
-    }
-
-    /** The application's callbacks come later, so that their changes are saved. */
-    @Override
-    public int getOrder() {
-        return HIGHEST_PRECEDENCE;
-    }
-
-    @Override
-    public void beforeCommit(boolean readOnly) {
-        if (!flushIsOwed && session.isDirty()) {
-            detach();
-        }
-        end();
     }
 
     @Override
     public void beforeCompletion() {
-        end();
+        viewIsOpen = false;
+        TransactionSynchronizationManager.unbindResource(RequestEntities.class);
+        TransactionSynchronizationManager.setActualTransactionActive(true);
+        bind(holder);
     }
 
-    private void end() {
-        if (!ended) {
-            ended = true;
-            TransactionSynchronizationManager.unbindResource(RequestEntities.class);
-            bind(holder);
-            session.setHibernateFlushMode(flushMode);
-        }
+    @Override
+    public void afterCompletion(int status) {
+        session.setHibernateFlushMode(flushMode);
     }
 
     private boolean inTransaction() {
         return outermost != null && !outermost.isCompleted();
     }
 
-    private void detachUnlessOpenInView() {
-        if (!openInView.getAsBoolean()) {
-            detach();
-        }
+    private void leaveTransaction() {
+        session.setHibernateFlushMode(FlushMode.MANUAL);
+        TransactionSynchronizationManager.setActualTransactionActive(false);
     }
 
-    /** Transactional event listeners and optimistic locks work on managed entities at the commit, and would miss detached ones. */
-    private void detach() {
-        neededAtCommit = neededAtCommit
-                || session.getActionQueue().hasBeforeTransactionActions()
-                || TransactionSynchronizationManager.getSynchronizations().stream()
-                        .anyMatch(callback -> !callback.getClass().getName().startsWith("dev.paysaga.saga."));
-        if (!neededAtCommit) {
+    private void refuseTransactionAfter(Class<?> callback) {
+        session.getTransaction().setRollbackOnly();
+        throw new IllegalStateException("A request with an Idempotency-Key was rolled back: it began another"
+                + " transaction after the beforeCommit of " + callback.getName() + ". Make the controller method"
+                + " @Transactional, or list the route in saga.idempotency.excluded-paths");
+    }
+
+    /** Open-in-view begins with an empty persistence context. Without it, each transaction or query does. */
+    private void detachAsWithoutKey(boolean transactionOrQuery) {
+        boolean wasOpen = viewIsOpen;
+        viewIsOpen = openInView.getAsBoolean();
+        if (viewIsOpen ? !wasOpen : transactionOrQuery) {
+            enforceOptimisticLocks();
             session.clear();
-        } else if (session.isDirty()) {
-            session.getTransaction().setRollbackOnly();
-            throw new IllegalStateException("A request with an Idempotency-Key was rolled back: it changed an entity"
-                    + " outside a transaction, while a listener or lock waited for the commit. Change it in a"
-                    + " transaction, change a copy, or list the route in saga.idempotency.excluded-paths");
         }
     }
 
-    /** Outside a transaction, Spring refuses writes, and gives each query an empty persistence context. */
+    /** Hibernate checks these locks at the commit, and skips detached entities. */
+    private void enforceOptimisticLocks() {
+        if (session.getStatistics().getEntityCount() == 0) {
+            return; // getManagedEntities would throw
+        }
+        for (Object entity : session.getManagedEntities()) {
+            switch (session.contains(entity) ? session.getCurrentLockMode(entity) : LockMode.NONE) {
+                case OPTIMISTIC -> session.lock(entity, LockMode.PESSIMISTIC_READ);
+                case OPTIMISTIC_FORCE_INCREMENT -> session.lock(entity, LockMode.PESSIMISTIC_FORCE_INCREMENT);
+                default -> {}
+            }
+        }
+    }
+
+    /** A write outside the application's transactions would be lost, so it fails as it does without a key. */
     private EntityManager watched() {
         var proxy = new ProxyFactory(holder.getEntityManager());
         proxy.addAdvice((MethodInterceptor) call -> {
@@ -158,9 +174,7 @@ final class RequestEntities implements TransactionSynchronization {
                 if (WRITES.contains(method)) {
                     throw new TransactionRequiredException("Call " + method + " in a @Transactional method");
                 }
-                if (method.equals("find") || method.endsWith("Query")) {
-                    detachUnlessOpenInView();
-                }
+                detachAsWithoutKey(method.equals("find") || method.endsWith("Query"));
             }
             return call.proceed();
         });
