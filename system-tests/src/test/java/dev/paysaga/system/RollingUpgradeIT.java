@@ -66,6 +66,7 @@ final class RollingUpgradeIT {
         String newVersion = Repository.version();
         String oldVersion = version("order");
         assertThat(oldVersion).isNotEqualTo(newVersion);
+        assertThat(stack.inFlight().pending().unknown()).noneMatch(reason -> reason.contains("-db:"));
         Iterator<Step> steps = STEPS.iterator();
 
         ChaosResult result = new Chaos(stack, TWO_OF_EACH, System.out)

@@ -47,10 +47,14 @@ public final class InFlight {
                                   and b.due_at is not null and b.seq < d.seq)
             """;
 
-    /** Without orders that wait for their payer, for a processing payment or, as AUTHORIZED (25), for their merchant. */
+    /**
+     * Without orders that wait for their payer, for a processing payment or, as AUTHORIZED (25), for their merchant. The outer query
+     * supplies the column that a stack of 0.3.0 lacks.
+     */
     private static final String DEADLINES = """
-            select count(*) from orders
-             where deadline_at is not null and action_url is null and not processing and state <> 25
+            select (select count(*) from orders
+                     where deadline_at is not null and action_url is null and not processing and state <> 25)
+              from (select false as processing) fallback
             """;
 
     private static final String DUE_CARDS =
