@@ -3,17 +3,21 @@ package dev.example.bookshop;
 import dev.paysaga.saga.outbox.EventPublisher;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
+import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
+import org.hibernate.Session;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
@@ -82,8 +86,7 @@ class EditingStyles implements WebMvcConfigurer {
         HandlerInterceptor loading = new HandlerInterceptor() {
             @Override
             public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-                String isbn = request.getRequestURI().split("/", -1)[2];
-                request.setAttribute("early", books.findById(isbn).orElseThrow());
+                loadEarly(request);
                 return true;
             }
         };
@@ -91,6 +94,24 @@ class EditingStyles implements WebMvcConfigurer {
                 .addInterceptor(loading)
                 .addPathPatterns("/styles/*/intercepted")
                 .order(-1);
+    }
+
+    /** Loads the book before the request's transaction begins. */
+    @Bean
+    @Order(1)
+    Filter loadingFilter() {
+        return (request, response, chain) -> {
+            if (request instanceof HttpServletRequest http
+                    && http.getRequestURI().endsWith("/filtered")) {
+                loadEarly(http);
+            }
+            chain.doFilter(request, response);
+        };
+    }
+
+    private void loadEarly(HttpServletRequest request) {
+        String isbn = request.getRequestURI().split("/", -1)[2];
+        request.setAttribute("early", books.findById(isbn).orElseThrow());
     }
 
     @Bean
@@ -184,8 +205,18 @@ class EditingStyles implements WebMvcConfigurer {
 
         @PostMapping("/separate")
         void separate(Book book) {
+            books.save(book);
+            separate.executeWithoutResult(status -> entities.persist(new Purchase(book.isbn, 1)));
+        }
+
+        @PostMapping("/save-separately")
+        void saveSeparately(Book book) {
+            separate.executeWithoutResult(status -> books.save(book));
+        }
+
+        @PostMapping("/change-separately")
+        void changeSeparately(Book book) {
             separate.executeWithoutResult(status -> book.setTitle("Separate"));
-            book.setTitle("***");
         }
 
         @PostMapping("/no-transaction")
@@ -234,16 +265,10 @@ class EditingStyles implements WebMvcConfigurer {
             listeners.publishEvent(new Purchase(books.save(book).isbn, 1));
         }
 
-        @PostMapping("/intercepted")
+        @PostMapping({"/intercepted", "/filtered"})
         void intercepted(Book book, @RequestAttribute Book early) {
             early.copies = 0;
             books.save(book);
-        }
-
-        @PostMapping("/not-supported")
-        @Transactional(propagation = Propagation.NOT_SUPPORTED)
-        String notSupported(Book book) {
-            return book.title;
         }
 
         @PostMapping("/lock")
@@ -290,6 +315,40 @@ class EditingStyles implements WebMvcConfigurer {
             } else {
                 callback.beforeCommit(false);
             }
+        }
+
+        @PostMapping("/lock-and-clear")
+        void lockAndClear(Book book) {
+            lock(book);
+            entities.clear();
+        }
+
+        @PostMapping("/read-only-session")
+        void readOnlySession(Book book) {
+            transaction.executeWithoutResult(
+                    status -> entities.unwrap(Session.class).setDefaultReadOnly(true));
+            books.save(book);
+        }
+
+        @PostMapping("/catch-duplicate")
+        ResponseEntity<String> catchDuplicate(Book book) {
+            try {
+                jdbc.update("insert into book values (?, 1)", book.isbn);
+                return ResponseEntity.ok("inserted");
+            } catch (DataIntegrityViolationException e) {
+                return ResponseEntity.status(HttpStatus.CONFLICT).body("exists");
+            }
+        }
+
+        @PostMapping("/fail-commit")
+        void failCommit(Book book) {
+            books.save(book);
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    throw new TransactionSystemException("Spring does not roll back after this type");
+                }
+            });
         }
 
         @ExceptionHandler(DataIntegrityViolationException.class)

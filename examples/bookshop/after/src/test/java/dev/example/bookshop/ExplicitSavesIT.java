@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -13,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.annotation.Order;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewFilter;
 
 /** Sends each request with and without an Idempotency-Key, and compares what JPA saved. */
@@ -25,6 +25,9 @@ final class ExplicitSavesIT {
         FILTER,
         OFF
     }
+
+    @Order(0)
+    static class ViewFilter extends OpenEntityManagerInViewFilter {}
 
     private record Result(int status, String body, Map<String, Object> row) {}
 
@@ -45,8 +48,10 @@ final class ExplicitSavesIT {
         shop = new TestShop();
         shop.properties.put("spring.jpa.open-in-view", openInView == OpenInView.INTERCEPTOR);
         shop.properties.put("saga.consumer.enabled", false);
+        shop.properties.put("server.tomcat.threads.max", 1); // state that leaks reaches the next request
+        shop.properties.put("server.tomcat.threads.min-spare", 1);
         if (openInView == OpenInView.FILTER) {
-            shop.start(EditingStyles.class, OpenEntityManagerInViewFilter.class);
+            shop.start(EditingStyles.class, ViewFilter.class);
         } else {
             shop.start(EditingStyles.class);
         }
@@ -74,7 +79,6 @@ final class ExplicitSavesIT {
             read-own-write,                            New,      200,    New,               New
             read-only,                                 New,      200,    Untitled,          Untitled
             supports,                                  New,      200,    Untitled,          Untitled
-            separate,                                  New,      200,    Separate,          Untitled
             no-transaction,                            New,      500,    Untitled,          Untitled
             violate,                                   New,      409,    Untitled,          Untitled
             publish-and-mask,                          New,      200,    New,               New
@@ -84,11 +88,15 @@ final class ExplicitSavesIT {
             fallback,                                  New,      200,    New,               New
             callback,                                  New,      200,    New,               New
             intercepted,                               New,      200,    New,               New
-            not-supported,                             New,      200,    Untitled,          Untitled
             callback-if-possible,                      Untitled, 200,    Untitled,          Untitled
             lock,                                      Untitled, 200,    Untitled,          Untitled
             lose-lock?mode=OPTIMISTIC,                 Untitled, 500,    Other,             Other
             lose-lock?mode=OPTIMISTIC_FORCE_INCREMENT, Untitled, 500,    Other,             Other
+            lock-and-clear,                            Untitled, 200,    Untitled,          Untitled
+            separate,                                  New,      200,    New,               New
+            filtered,                                  New,      200,    New,               New
+            read-only-session,                         New,      200,    New,               New
+            catch-duplicate,                           New,      409,    Untitled,          Untitled
             """)
     void a_key_changes_neither_the_response_nor_the_row(
             String route, String title, int status, String withOpenInView, String without) throws Exception {
@@ -99,12 +107,24 @@ final class ExplicitSavesIT {
         assertThat(postWithKey(route, title)).isEqualTo(plain);
     }
 
-    @Test
-    void a_transaction_that_a_custom_callback_could_miss_fails_the_request() throws Exception {
-        Result refused = postWithKey("callback?again=true", "New");
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # route,             title,    status without open-in-view
+            callback?again=true, New,      500
+            fail-commit,         New,      500
+            save-separately,     New,      200
+            change-separately,   Untitled, 200
+            """)
+    void a_request_that_could_lose_or_double_a_change_fails(String route, String title, int status) throws Exception {
+        Result keyed = postWithKey(route, title);
 
-        assertThat(refused.status()).isEqualTo(500);
-        assertThat(refused.row()).containsEntry("title", "Untitled");
+        if (openInView == OpenInView.OFF && status == 200) {
+            assertThat(keyed).isEqualTo(post(route, title));
+        } else {
+            assertThat(keyed.status()).isEqualTo(500);
+            assertThat(keyed.row()).containsEntry("title", "Untitled");
+        }
+        assertThat(postWithKey("save", "Next").row()).containsEntry("title", "Next");
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
+import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -59,6 +61,8 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
 
     /** Refusals that depend on more than the request, such as the token or the time: the same request can succeed later. */
     private static final Set<Integer> NOT_DECIDED = Set.of(400, 401, 403, 405, 406, 413, 415, 429);
+
+    private static final String IN_FAILED_TRANSACTION = "25P02";
 
     private final Predicate<HttpServletRequest> covered;
     private final RequestReader reader;
@@ -214,6 +218,12 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
                     transactions.rollback(effect);
                 }
                 return TransactionOutcome.FENCED;
+            } catch (DataAccessException e) {
+                if (effect.isCompleted() || !followsCaughtSqlError(e)) {
+                    throw e;
+                }
+                transactions.rollback(effect);
+                return storeRefusal(buffered, key, token);
             }
         } catch (Throwable failure) {
             if (!effect.isCompleted()) {
@@ -221,6 +231,11 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             }
             throw failure;
         }
+    }
+
+    /** PostgreSQL refuses every statement of a transaction after an error, even if the controller has caught it. */
+    private static boolean followsCaughtSqlError(DataAccessException e) {
+        return e.getCause() instanceof SQLException cause && IN_FAILED_TRANSACTION.equals(cause.getSQLState());
     }
 
     /** A refusal can be stored without an effect, a success cannot. */

@@ -27,6 +27,15 @@ final class JoinReportingTransactionManager extends JpaTransactionManager {
     }
 
     @Override
+    protected Object doSuspend(Object transaction) {
+        RequestEntities entities = RequestEntities.current(obtainEntityManagerFactory());
+        if (entities != null) {
+            entities.refuseChangesBesideSeparateTransaction();
+        }
+        return super.doSuspend(transaction);
+    }
+
+    @Override
     protected void prepareForCommit(DefaultTransactionStatus status) {
         RequestEntities entities = RequestEntities.current(obtainEntityManagerFactory());
         if (entities != null) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -40,7 +41,6 @@ final class RequestEntities implements TransactionSynchronization {
 
     private boolean viewIsOpen;
     private boolean suspended;
-    private boolean committedSeparately;
 
     private RequestEntities(EntityManagerFactory factory, BooleanSupplier openInView) {
         this.factory = factory;
@@ -48,6 +48,7 @@ final class RequestEntities implements TransactionSynchronization {
         holder = (EntityManagerHolder) requireNonNull(TransactionSynchronizationManager.getResource(factory));
         session = holder.getEntityManager().unwrap(Session.class);
         flushMode = session.getHibernateFlushMode();
+        viewIsOpen = openInView.getAsBoolean();
     }
 
     /** @param openInView whether entities would, at that moment, stay managed between transactions */
@@ -71,7 +72,10 @@ final class RequestEntities implements TransactionSynchronization {
             return;
         }
         if (!transaction.isReadOnly()) {
-            callbacks.customBeforeCommit().ifPresent(this::refuseTransactionAfter);
+            callbacks.customBeforeCommit().ifPresent(callback -> {
+                throw refusal("it began another transaction after the beforeCommit of " + callback.getName()
+                        + ". Make the controller method @Transactional");
+            });
         }
         detachAsWithoutKey(true);
         outermost = transaction;
@@ -80,49 +84,64 @@ final class RequestEntities implements TransactionSynchronization {
     }
 
     void committing(TransactionStatus transaction) {
-        if (suspended) {
-            committedSeparately |= transaction.isNewTransaction() && !transaction.isReadOnly();
-        } else if (transaction.equals(outermost) && !transaction.isRollbackOnly()) {
+        if (!transaction.equals(outermost) || transaction.isRollbackOnly()) {
+            return;
+        }
+        try {
             callbacks.prepare(transaction.isReadOnly(), () -> {
                 if (session.getHibernateFlushMode() != FlushMode.MANUAL) {
                     transaction.flush();
                 }
             });
-            leaveTransaction();
+        } catch (TransactionException e) { // the only type for which Spring does not do this
+            session.getTransaction().setRollbackOnly();
+            throw e;
+        }
+        leaveTransaction();
+    }
+
+    /**
+     * With open-in-view and no key, a {@code REQUIRES_NEW} method shares the request's entities. Here it may or may not save copies of
+     * them, so discarding their changes could lose them, and a flush could double them.
+     */
+    void refuseChangesBesideSeparateTransaction() {
+        if (viewIsOpen && !inTransaction() && !session.getTransaction().getRollbackOnly() && session.isDirty()) {
+            throw refusal("an entity had unsaved changes beside a REQUIRES_NEW or NOT_SUPPORTED method. Use REQUIRED");
         }
     }
 
     @Override
     public void suspend() {
         suspended = true;
-        committedSeparately = false;
     }
 
-    /** With open-in-view and no key, a {@code REQUIRES_NEW} method would have saved the request's entities. */
     @Override
     public void resume() {
         suspended = false;
-        if (committedSeparately && viewIsOpen && !inTransaction()) {
-            try {
-                session.flush();
-            } catch (RuntimeException e) { // Spring would drop all synchronizations
-                session.getTransaction().setRollbackOnly();
-                LoggerFactory.getLogger(getClass()).error("The flush after a REQUIRES_NEW transaction failed", e);
-            }
+        try {
+            refuseChangesBesideSeparateTransaction();
+        } catch (RuntimeException e) { // Spring would drop the synchronizations
+            LoggerFactory.getLogger(getClass()).error("The request's transaction cannot continue", e);
         }
     }
 
     @Override
     public void beforeCompletion() {
-        viewIsOpen = false;
-        TransactionSynchronizationManager.unbindResource(RequestEntities.class);
-        TransactionSynchronizationManager.setActualTransactionActive(true);
-        bind(holder);
+        if (TransactionSynchronizationManager.unbindResourceIfPossible(RequestEntities.class) != null) {
+            viewIsOpen = false;
+            TransactionSynchronizationManager.setActualTransactionActive(true);
+            bind(holder);
+        }
     }
 
+    /** If a callback throws a {@link TransactionException}, Spring skips both {@code beforeCompletion} and the rollback. */
     @Override
     public void afterCompletion(int status) {
+        beforeCompletion();
         session.setHibernateFlushMode(flushMode);
+        if (session.getTransaction().isActive()) {
+            session.getTransaction().rollback();
+        }
     }
 
     private boolean inTransaction() {
@@ -134,11 +153,10 @@ final class RequestEntities implements TransactionSynchronization {
         TransactionSynchronizationManager.setActualTransactionActive(false);
     }
 
-    private void refuseTransactionAfter(Class<?> callback) {
+    private IllegalStateException refusal(String causeAndAdvice) {
         session.getTransaction().setRollbackOnly();
-        throw new IllegalStateException("A request with an Idempotency-Key was rolled back: it began another"
-                + " transaction after the beforeCommit of " + callback.getName() + ". Make the controller method"
-                + " @Transactional, or list the route in saga.idempotency.excluded-paths");
+        return new IllegalStateException("A request with an Idempotency-Key was rolled back: " + causeAndAdvice
+                + ", or list the route in saga.idempotency.excluded-paths");
     }
 
     /** Open-in-view begins with an empty persistence context. Without it, each transaction or query does. */
@@ -148,6 +166,7 @@ final class RequestEntities implements TransactionSynchronization {
         if (viewIsOpen ? !wasOpen : transactionOrQuery) {
             enforceOptimisticLocks();
             session.clear();
+            session.setDefaultReadOnly(false);
         }
     }
 
@@ -175,6 +194,9 @@ final class RequestEntities implements TransactionSynchronization {
                     throw new TransactionRequiredException("Call " + method + " in a @Transactional method");
                 }
                 detachAsWithoutKey(method.equals("find") || method.endsWith("Query"));
+            }
+            if (method.equals("clear")) {
+                enforceOptimisticLocks();
             }
             return call.proceed();
         });
