@@ -15,6 +15,8 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
@@ -349,6 +351,16 @@ class EditingStyles implements WebMvcConfigurer {
                     throw new TransactionSystemException("Spring does not roll back after this type");
                 }
             });
+        }
+
+        @PostMapping("/second-database")
+        void secondDatabase(Book book) {
+            var second =
+                    new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+            second.executeWithoutResult(outer ->
+                    transaction.executeWithoutResult(inner -> book(book.isbn).setTitle("Changed")));
+            book.setTitle("***");
+            second.executeWithoutResult(status -> {});
         }
 
         @ExceptionHandler(DataIntegrityViolationException.class)

@@ -94,6 +94,7 @@ final class ExplicitSavesIT {
             lose-lock?mode=OPTIMISTIC_FORCE_INCREMENT, Untitled, 500,    Other,             Other
             lock-and-clear,                            Untitled, 200,    Untitled,          Untitled
             separate,                                  New,      200,    New,               New
+            second-database,                           New,      200,    Changed,           Changed
             filtered,                                  New,      200,    New,               New
             read-only-session,                         New,      200,    New,               New
             catch-duplicate,                           New,      409,    Untitled,          Untitled

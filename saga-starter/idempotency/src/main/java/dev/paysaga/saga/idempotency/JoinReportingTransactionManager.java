@@ -1,5 +1,6 @@
 package dev.paysaga.saga.idempotency;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -30,9 +31,18 @@ final class JoinReportingTransactionManager extends JpaTransactionManager {
     protected Object doSuspend(Object transaction) {
         RequestEntities entities = RequestEntities.current(obtainEntityManagerFactory());
         if (entities != null) {
-            entities.refuseChangesBesideSeparateTransaction();
+            entities.enteringSeparate();
         }
         return super.doSuspend(transaction);
+    }
+
+    @Override
+    protected void doResume(@Nullable Object transaction, Object suspendedResources) {
+        super.doResume(transaction, suspendedResources);
+        RequestEntities entities = RequestEntities.current(obtainEntityManagerFactory());
+        if (entities != null) {
+            entities.leftSeparate();
+        }
     }
 
     @Override

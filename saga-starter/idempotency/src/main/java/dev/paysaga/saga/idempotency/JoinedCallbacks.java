@@ -19,6 +19,7 @@ final class JoinedCallbacks implements TransactionSynchronization {
     private final List<TransactionSynchronization> prepared = new ArrayList<>();
     private @Nullable Class<?> customBeforeCommit;
     private boolean requestCommits;
+    private boolean suspended;
 
     /** @param ofRequest stays registered */
     JoinedCallbacks(TransactionSynchronization ofRequest) {
@@ -27,7 +28,8 @@ final class JoinedCallbacks implements TransactionSynchronization {
 
     /** As in a real commit, callbacks that are registered meanwhile get no {@code beforeCommit}. */
     void prepare(boolean readOnly, Runnable flush) {
-        if (requestCommits) { // Spring is calling the remaining callbacks, and one began this transaction
+        if (requestCommits
+                || suspended) { // the registered callbacks are being called, or belong to another transaction
             flush.run();
             return;
         }
@@ -56,6 +58,11 @@ final class JoinedCallbacks implements TransactionSynchronization {
         return Optional.ofNullable(customBeforeCommit);
     }
 
+    /** Also true in a transaction of another manager, from where the request's can still be joined. */
+    boolean areSuspended() {
+        return suspended;
+    }
+
     private List<TransactionSynchronization> registered() {
         return TransactionSynchronizationManager.getSynchronizations().stream()
                 .filter(callback -> !equals(callback) && !ofRequest.equals(callback))
@@ -74,11 +81,13 @@ final class JoinedCallbacks implements TransactionSynchronization {
 
     @Override
     public void suspend() {
+        suspended = true;
         prepared.forEach(TransactionSynchronization::suspend);
     }
 
     @Override
     public void resume() {
+        suspended = false;
         prepared.forEach(TransactionSynchronization::resume);
     }
 

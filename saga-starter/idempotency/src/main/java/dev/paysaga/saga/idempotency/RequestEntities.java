@@ -40,7 +40,9 @@ final class RequestEntities implements TransactionSynchronization {
     private @Nullable TransactionStatus outermost;
 
     private boolean viewIsOpen;
-    private boolean suspended;
+
+    /** The open {@code REQUIRES_NEW} and {@code NOT_SUPPORTED} scopes, which have other entity managers. */
+    private int separateDepth;
 
     private RequestEntities(EntityManagerFactory factory, BooleanSupplier openInView) {
         this.factory = factory;
@@ -68,7 +70,7 @@ final class RequestEntities implements TransactionSynchronization {
     }
 
     void joined(TransactionStatus transaction) {
-        if (suspended || inTransaction()) {
+        if (separateDepth > 0 || inTransaction()) {
             return;
         }
         if (!transaction.isReadOnly()) {
@@ -104,20 +106,19 @@ final class RequestEntities implements TransactionSynchronization {
      * With open-in-view and no key, a {@code REQUIRES_NEW} method shares the request's entities. Here it may or may not save copies of
      * them, so discarding their changes could lose them, and a flush could double them.
      */
-    void refuseChangesBesideSeparateTransaction() {
+    private void refuseChangesBesideSeparateTransaction() {
         if (viewIsOpen && !inTransaction() && !session.getTransaction().getRollbackOnly() && session.isDirty()) {
             throw refusal("an entity had unsaved changes beside a REQUIRES_NEW or NOT_SUPPORTED method. Use REQUIRED");
         }
     }
 
-    @Override
-    public void suspend() {
-        suspended = true;
+    void enteringSeparate() {
+        refuseChangesBesideSeparateTransaction();
+        separateDepth++;
     }
 
-    @Override
-    public void resume() {
-        suspended = false;
+    void leftSeparate() {
+        separateDepth--;
         try {
             refuseChangesBesideSeparateTransaction();
         } catch (RuntimeException e) { // Spring would drop the synchronizations
@@ -150,7 +151,9 @@ final class RequestEntities implements TransactionSynchronization {
 
     private void leaveTransaction() {
         session.setHibernateFlushMode(FlushMode.MANUAL);
-        TransactionSynchronizationManager.setActualTransactionActive(false);
+        if (!callbacks.areSuspended()) {
+            TransactionSynchronizationManager.setActualTransactionActive(false);
+        }
     }
 
     private IllegalStateException refusal(String causeAndAdvice) {
