@@ -40,7 +40,7 @@ final class ExplicitSavesConfiguration {
                 Assert.state(
                         bean.getClass() == JpaTransactionManager.class,
                         () -> NEEDS + ", not " + bean.getClass().getName());
-                return new JoinReportingTransactionManager(manager);
+                return new JoinReportingTransactions(manager);
             }
         };
     }
@@ -62,7 +62,7 @@ final class ExplicitSavesConfiguration {
                             PROPERTY);
             return null;
         }
-        if (!(transactions instanceof JoinReportingTransactionManager manager)
+        if (!(transactions instanceof JoinReportingTransactions manager)
                 || !ClassUtils.isPresent("org.hibernate.Session", null)) {
             throw new IllegalStateException(NEEDS);
         }

@@ -10,10 +10,10 @@ import org.springframework.util.ReflectionUtils;
  * Tells {@link RequestEntities} about the transactions that join a request's. Spring reports these to subclasses only, not to
  * listeners or synchronizations.
  */
-final class JoinReportingTransactionManager extends JpaTransactionManager {
+final class JoinReportingTransactions extends JpaTransactionManager {
     private static final long serialVersionUID = 1;
 
-    JoinReportingTransactionManager(JpaTransactionManager settings) {
+    JoinReportingTransactions(JpaTransactionManager settings) {
         ReflectionUtils.shallowCopyFieldState(settings, this);
         setJpaPropertyMap(settings.getJpaPropertyMap()); // final, and therefore not copied
     }
