@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Idempotency keys with form login, JPA and open-in-view. JPA saves every change, as it did in 0.3.0. */
+/** Idempotency keys with form login, JPA and open-in-view, and without explicit saves. */
 @Tag("full")
 final class IdempotentPurchaseIT {
     private static final String KEY = "Idempotency-Key";

@@ -57,7 +57,7 @@ final class ExplicitSavesConfiguration {
             LoggerFactory.getLogger(getClass())
                     .warn(
                             "In a request with an Idempotency-Key, JPA saves every change to a loaded entity, even"
-                                    + " without save(). Set {}=true to save only what is saved without a key, or"
+                                    + " without save(). Set {}=true to flush only in your own transactions, or"
                                     + " false if you rely on this",
                             PROPERTY);
             return null;

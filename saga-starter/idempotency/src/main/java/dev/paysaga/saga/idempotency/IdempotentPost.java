@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -61,8 +62,6 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
 
     /** Refusals that depend on more than the request, such as the token or the time: the same request can succeed later. */
     private static final Set<Integer> NOT_DECIDED = Set.of(400, 401, 403, 405, 406, 413, 415, 429);
-
-    private static final String IN_FAILED_TRANSACTION = "25P02";
 
     private final Predicate<HttpServletRequest> covered;
     private final RequestReader reader;
@@ -235,7 +234,8 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
 
     /** PostgreSQL refuses every statement of a transaction after an error, even if the controller has caught it. */
     private static boolean followsCaughtSqlError(DataAccessException e) {
-        return e.getCause() instanceof SQLException cause && IN_FAILED_TRANSACTION.equals(cause.getSQLState());
+        return e.getCause() instanceof SQLException cause
+                && PSQLState.IN_FAILED_SQL_TRANSACTION.getState().equals(cause.getSQLState());
     }
 
     /** A refusal can be stored without an effect, a success cannot. */

@@ -129,7 +129,6 @@ final class RequestEntities implements TransactionSynchronization {
     @Override
     public void beforeCompletion() {
         if (TransactionSynchronizationManager.unbindResourceIfPossible(RequestEntities.class) != null) {
-            viewIsOpen = false;
             TransactionSynchronizationManager.setActualTransactionActive(true);
             bind(holder);
         }

@@ -19,7 +19,7 @@ import org.springframework.web.util.pattern.PathPatternParser;
  * @param required Whether a POST without a key gets 400. If false, it is handled without protection against duplicates.
  * @param excludedPaths Path patterns within saga.idempotency.paths for which keys are ignored.
  * @param maxBody With saga.standalone, the largest body of a request with a key. Larger ones get 413.
- * @param explicitSaves Whether JPA saves only what it would save without a key. If false, or unset with a warning, it saves every change to a loaded entity.
+ * @param explicitSaves Whether JPA flushes only in the transactions that the application begins. If false, or unset with a warning, it saves every change to a loaded entity.
  */
 @ConfigurationProperties("saga.idempotency")
 record RequestProperties(
