@@ -38,6 +38,9 @@ final class Demo {
                     "  %s %-75s %5.1f s%n",
                     outcome.passed() ? "✓" : "✗", outcome.name(), outcome.took().toMillis() / 1e3);
         }
-        return pending.none() && report.clean() && outcomes.stream().allMatch(Scenarios.Outcome::passed);
+        return pending.none()
+                && report.clean()
+                && report.comparedOrders() > 0
+                && outcomes.stream().allMatch(Scenarios.Outcome::passed);
     }
 }

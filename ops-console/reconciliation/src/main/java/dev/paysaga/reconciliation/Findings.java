@@ -76,7 +76,7 @@ final class Findings {
     Report report() {
         var inOrder = new LinkedHashMap<String, Long>();
         inOrder.put(
-                "orders",
+                ORDERS,
                 ordersByState.values().stream().mapToLong(Long::longValue).sum());
         ordersByState.forEach((state, count) -> inOrder.put("  " + OrderState.name(state), count));
         for (String name : List.of(
@@ -94,6 +94,8 @@ final class Findings {
         }
         return new Report(differences, inOrder, inProgress);
     }
+
+    static final String ORDERS = "orders";
 
     /** Name of the count of orders that are still in progress. It is stored and shown. */
     static final String NOT_COMPARED = "orders on their way, not judged";

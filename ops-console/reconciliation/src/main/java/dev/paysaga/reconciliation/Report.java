@@ -26,15 +26,31 @@ public record Report(List<Difference> differences, Map<String, Long> counts, Set
         return differences.isEmpty();
     }
 
+    /** The number of orders that were compared. Without one, a clean report shows nothing about orders. */
+    public long comparedOrders() {
+        return counts.getOrDefault(Findings.ORDERS, 0L) - skippedOrders();
+    }
+
+    private long skippedOrders() {
+        return counts.getOrDefault(Findings.NOT_COMPARED, 0L);
+    }
+
     /** The report as printed by {@code ./paysaga reconcile}. */
     public String text() {
         var text = new StringBuilder();
         counts.forEach((name, count) -> text.append(String.format("  %-34s %,12d%n", name, count)));
         differences.forEach(difference -> text.append("  ✗ ").append(difference).append('\n'));
-        text.append(
-                clean()
-                        ? "  the books balance: no difference\n"
-                        : "  " + differences.size() + (differences.size() == 1 ? " difference\n" : " differences\n"));
-        return text.toString();
+        return text.append("  ").append(conclusion()).append('\n').toString();
+    }
+
+    private String conclusion() {
+        if (!clean()) {
+            return differences.size() + (differences.size() == 1 ? " difference" : " differences");
+        }
+        if (comparedOrders() > 0) {
+            return "the books balance: no difference";
+        }
+        return "no difference in balances and stock, but no order was compared: "
+                + (skippedOrders() > 0 ? "all are in progress, so try again later" : "there is none");
     }
 }
