@@ -110,6 +110,7 @@ final class ComposeIT {
 
         assertThat(result.pending()).isEmpty();
         assertThat(result.wrong()).isEmpty();
+        assertThat(result.evidence().missing()).isEmpty();
         assertThat(result.counts()).containsEntry("clients without an answer", 0L);
         assertThat(result.counts().get("orders")).isGreaterThan(100);
         assertThat(result.counts().get("promises given")).isGreaterThan(200);

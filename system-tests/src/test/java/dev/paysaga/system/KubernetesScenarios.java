@@ -256,6 +256,7 @@ final class KubernetesScenarios {
     private static void assertClean(ChaosResult result) {
         assertThat(result.pending()).isEmpty();
         assertThat(result.wrong()).isEmpty();
+        assertThat(result.evidence().missing()).isEmpty();
         assertThat(result.counts()).containsEntry("clients without an answer", 0L);
         assertThat(result.counts().get("  paid")).isGreaterThan(20);
         assertThat(result.counts().get("webhooks")).isGreaterThan(20);

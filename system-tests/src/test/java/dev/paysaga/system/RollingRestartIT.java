@@ -64,6 +64,7 @@ final class RollingRestartIT {
         out.printf("retries: %s; longest wait for an answer: %s%n", rollout.repeats(), rollout.longestAnswer());
         assertThat(rollout.result().pending()).isEmpty();
         assertThat(rollout.result().wrong()).isEmpty();
+        assertThat(rollout.result().evidence().missing()).isEmpty();
         assertThat(rollout.result().counts())
                 .containsEntry("clients without an answer", 0L)
                 .containsEntry("processes that gave up and were started again", 0L);

@@ -82,6 +82,7 @@ final class RollingUpgradeIT {
 
         assertThat(result.pending()).isEmpty();
         assertThat(result.wrong()).isEmpty();
+        assertThat(result.evidence().missing()).isEmpty();
         assertThat(result.counts())
                 .containsEntry("clients without an answer", 0L)
                 .containsEntry("processes that gave up and were started again", 0L);

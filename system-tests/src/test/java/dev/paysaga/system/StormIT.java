@@ -44,6 +44,7 @@ class StormIT {
 
         assertThat(storm.pending()).isEmpty();
         assertThat(storm.wrong()).isEmpty();
+        assertThat(storm.evidence().missing()).isEmpty();
         assertThat(storm.counts()).containsEntry("kills", 20L).containsEntry("clients without an answer", 0L);
         assertThat(workOrders.suspense()).as("money in suspense").isPositive();
 

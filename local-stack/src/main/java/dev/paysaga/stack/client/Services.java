@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -146,7 +147,7 @@ public final class Services {
     /**
      * Sends a POST, and repeats it with the same key until there is a final answer: no 5xx, no 429, no "request in progress".
      *
-     * @throws IllegalStateException if there is none in time
+     * @throws NoResponse if there is none in time
      */
     public Answer post(String service, String path, String body, String token) {
         return post(service, path, body, token, UUID.randomUUID().toString());
@@ -179,6 +180,7 @@ public final class Services {
         long begin = System.nanoTime();
         Semaphore pool = pool(service, method.equals("POST") && path.equals("/v1/orders"));
         String last = "none";
+        var serverErrors = new LongSummaryStatistics();
         try {
             if (pool.tryAcquire(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 try {
@@ -192,6 +194,9 @@ public final class Services {
                             }
                             repeats.add((answer.status() + " " + answer.problem()).strip());
                             last = answer.toString();
+                            if (answer.status() == 500) {
+                                serverErrors.accept(System.nanoTime() - begin);
+                            }
                         } catch (IOException e) {
                             repeats.add(e);
                             last = e.toString();
@@ -207,8 +212,10 @@ public final class Services {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new IllegalStateException(method + " " + path + " of " + service + " had no response within "
-                + TIMEOUT.toSeconds() + " s; the last attempt: " + last);
+        throw new NoResponse(
+                method + " " + path + " of " + service + " had no response within " + TIMEOUT.toSeconds()
+                        + " s; the last attempt: " + last,
+                Duration.ofNanos(serverErrors.getCount() == 0 ? 0 : serverErrors.getMax() - serverErrors.getMin()));
     }
 
     private Semaphore pool(String service, boolean newOrder) {

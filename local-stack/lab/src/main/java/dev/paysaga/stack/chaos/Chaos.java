@@ -1,16 +1,15 @@
 package dev.paysaga.stack.chaos;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.reconciliation.Report;
 import dev.paysaga.stack.chaos.clients.CardClients;
 import dev.paysaga.stack.chaos.clients.ClientLoad;
+import dev.paysaga.stack.chaos.clients.ClientOutcomes;
 import dev.paysaga.stack.chaos.clients.ClientTask;
+import dev.paysaga.stack.chaos.clients.Concurrently;
 import dev.paysaga.stack.chaos.clients.MerchantServers;
-import dev.paysaga.stack.chaos.clients.MerchantServers.Arrival;
 import dev.paysaga.stack.chaos.clients.OrderRequestPublisher;
 import dev.paysaga.stack.chaos.clients.Promises;
 import dev.paysaga.stack.chaos.clients.UnknownRefunds;
-import dev.paysaga.stack.chaos.faults.Fault;
 import dev.paysaga.stack.chaos.faults.FaultInjector;
 import dev.paysaga.stack.chaos.faults.FaultSchedule;
 import dev.paysaga.stack.chaos.faults.NetworkFaults;
@@ -20,8 +19,9 @@ import dev.paysaga.stack.chaos.faults.ScheduledFault;
 import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.CardVerdict;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
-import dev.paysaga.stack.chaos.verdict.FailoverVerdict;
-import dev.paysaga.stack.chaos.verdict.PromiseAudit;
+import dev.paysaga.stack.chaos.verdict.Evidence;
+import dev.paysaga.stack.chaos.verdict.RunAudit;
+import dev.paysaga.stack.chaos.verdict.Verdict;
 import dev.paysaga.stack.chaos.verdict.WebhookAudit;
 import dev.paysaga.stack.client.LedgerClient;
 import dev.paysaga.stack.client.Services;
@@ -41,14 +41,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -77,10 +74,8 @@ public final class Chaos {
     private final PrintStream out;
     private final Services services;
     private final RunLog log = new RunLog();
-    private final Map<Fault, List<Duration>> recoveries = new ConcurrentHashMap<>();
-    private final AtomicInteger notInjected = new AtomicInteger();
     private final AtomicBoolean abandoned = new AtomicBoolean();
-    private final List<Difference> failedFailovers = new CopyOnWriteArrayList<>();
+    private final ScheduleRunner runner;
     private final @Nullable StandbyFaults standbys;
 
     /** @param out receives a line for each fault */
@@ -104,6 +99,7 @@ public final class Chaos {
         this.standbys = standbys;
         this.system = system;
         this.out = out;
+        this.runner = new ScheduleRunner(log, out);
         this.services = new Services(system, replicas);
     }
 
@@ -132,17 +128,15 @@ public final class Chaos {
         ClientLoad.TaskChoice tasks =
                 (number, random) -> standbys == null ? ClientTask.draw(random) : ClientTask.drawForFailovers(random);
         var cards = new CardClients(system, services, providerFaults);
-        return check(seed, setting, tasks, cards, counts, (clients, supervisor) -> {
-            // Its own connections, so that it does not wait for those of the clients.
-            var recovery = new RecoveryProbe(new Services(system), "probe-" + newRunName());
-            recovery.prepare();
-            inject(
+        return check(seed, setting, tasks, cards, counts, (clients, supervisor, recovery) -> {
+            Evidence.Faults faults = runner.run(
                     schedule,
-                    new FaultInjector(system, supervisor, network, standbys),
-                    recovery,
+                    new FaultInjector(system, supervisor, network, standbys)::inject,
+                    recovery::measure,
                     () -> clients.run(rate, length));
-            counts.put("faults", (long) schedule.size() - notInjected.get());
-            counts.put("faults that could not be done", (long) notInjected.get());
+            long notInjected = faults.notInjected().size();
+            counts.put("faults", schedule.size() - notInjected);
+            counts.put("faults that could not be done", notInjected);
             if (standbys != null) {
                 counts.putAll(standbys.counts());
                 counts.put(
@@ -151,6 +145,7 @@ public final class Chaos {
                                 .mapToLong(Long::longValue)
                                 .sum());
             }
+            return faults;
         });
     }
 
@@ -167,31 +162,35 @@ public final class Chaos {
         out.println(setting);
         var counts = new LinkedHashMap<String, Long>();
         ClientLoad.TaskChoice tasks = (number, random) -> STORM.get((int) (number % STORM.size()));
-        return check(
-                ThreadLocalRandom.current().nextLong(1_000_000),
-                setting,
-                tasks,
-                null,
-                counts,
-                (clients, supervisor) -> {
-                    var killed = new AtomicLong();
-                    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                        threads.submit(() -> clients.run(STORM_RATE, Duration.ofSeconds(orders / STORM_RATE + 1)));
-                        victims.forEach(victim -> threads.submit(() -> {
-                            for (int kill = 0; kill < kills; kill++) {
-                                supervisor.holdDown(victim);
-                                system.kill(victim);
-                                log.add(victim + " killed");
-                                killed.incrementAndGet();
-                                supervisor.release(victim);
-                                Await.holds(RESTART_TIMEOUT, () -> system.isReady(victim));
-                                // Time for some work between two kills, so that clients get their answers in the end.
-                                LockSupport.parkNanos(TIME_BETWEEN_KILLS.toNanos());
-                            }
-                        }));
+        long seed = ThreadLocalRandom.current().nextLong(1_000_000);
+        return check(seed, setting, tasks, null, counts, (clients, supervisor, recovery) -> {
+            var missed = new CopyOnWriteArrayList<String>();
+            var threads = new ArrayList<Runnable>();
+            threads.add(() -> clients.run(STORM_RATE, Duration.ofSeconds(orders / STORM_RATE + 1)));
+            victims.forEach(victim -> threads.add(() -> {
+                for (int kill = 0; kill < kills; kill++) {
+                    if (!killAndRestart(victim, supervisor)) {
+                        missed.add(victim + " killed (it was not running)");
                     }
-                    counts.put("kills", killed.get());
-                });
+                }
+            }));
+            Concurrently.run(threads);
+            int scheduled = kills * victims.size();
+            counts.put("kills", (long) scheduled - missed.size());
+            return new Evidence.Faults(scheduled, missed, List.of());
+        });
+    }
+
+    /** Returns false if it was not running. */
+    private boolean killAndRestart(String victim, ProcessSupervisor supervisor) {
+        supervisor.holdDown(victim);
+        boolean killed = system.kill(victim);
+        log.add(victim + " killed");
+        supervisor.release(victim);
+        Await.holds(RESTART_TIMEOUT, () -> system.isReady(victim));
+        // Time for some work between two kills, so that clients get their answers in the end.
+        LockSupport.parkNanos(TIME_BETWEEN_KILLS.toNanos());
+        return killed;
     }
 
     /**
@@ -229,30 +228,28 @@ public final class Chaos {
         String setting = "%s %s in turn, %d clients/s".formatted(String.join(", ", victims), fault, rate);
         out.println(setting);
         long seed = ThreadLocalRandom.current().nextLong(1_000_000);
-        return check(
-                seed,
-                setting,
-                (number, random) -> ClientTask.draw(random),
-                cards,
-                new LinkedHashMap<>(),
-                (clients, supervisor) -> {
-                    var over = new AtomicBoolean();
-                    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                        threads.submit(() -> clients.run(rate, number -> !over.get()));
-                        try {
-                            Await.until(
-                                    "clients are served", FIRST_CLIENTS_SECONDS, () -> clients.served() > 5L * rate);
-                            for (List<String> group : groups) {
-                                group.forEach(supervisor::holdDown);
-                                step.accept(group);
-                                group.forEach(supervisor::release);
-                                group.forEach(victim -> log.add(victim + " was " + fault));
-                            }
-                        } finally {
-                            over.set(true);
-                        }
-                    }
-                });
+        ClientLoad.TaskChoice tasks = (number, random) -> ClientTask.draw(random);
+        return check(seed, setting, tasks, cards, new LinkedHashMap<>(), (clients, supervisor, recovery) -> {
+            var over = new AtomicBoolean();
+            CompletableFuture<Void> load = CompletableFuture.runAsync(
+                    () -> clients.run(rate, number -> !over.get()), Thread::startVirtualThread);
+            try {
+                Await.until(
+                        "clients are served",
+                        FIRST_CLIENTS_SECONDS,
+                        () -> clients.outcomes().finished() > 5L * rate);
+                for (List<String> group : groups) {
+                    group.forEach(supervisor::holdDown);
+                    step.accept(group);
+                    group.forEach(supervisor::release);
+                    group.forEach(victim -> log.add(victim + " was " + fault));
+                }
+            } finally {
+                over.set(true);
+                load.join();
+            }
+            return Evidence.Faults.injected(groups.size());
+        });
     }
 
     /**
@@ -282,7 +279,7 @@ public final class Chaos {
     }
 
     private interface Disturbance {
-        void run(ClientLoad clients, ProcessSupervisor supervisor);
+        Evidence.Faults run(ClientLoad clients, ProcessSupervisor supervisor, RecoveryProbe recovery);
     }
 
     private ChaosResult check(
@@ -295,6 +292,9 @@ public final class Chaos {
         ChaosResult result;
         try (var waiting = new WaitNotice(out, REMIND_EVERY)) {
             result = disturbAndAudit(seed, setting, tasks, cards, counts, disturbance, waiting);
+        } catch (SQLException e) {
+            throw new StackFailure(
+                    "Cannot read the databases: " + e.getMessage() + ". See " + Layout.command("status"), e);
         }
         new ChaosReport(system, log, out).print(result);
         return result;
@@ -307,133 +307,114 @@ public final class Chaos {
             @Nullable CardClients cards,
             Map<String, Long> counts,
             Disturbance disturbance,
-            WaitNotice waiting) {
+            WaitNotice waiting)
+            throws SQLException {
         String run = "chaos-" + newRunName();
         var promises = new Promises();
         List<String> processes = system.states().stream()
                 .filter(PaymentSystem.State::isReady)
                 .map(PaymentSystem.State::name)
                 .toList();
-        FailoverVerdict failovers = standbys == null ? null : new FailoverVerdict(system, standbys);
+        var audit = new RunAudit(system, run, standbys);
         CardVerdict cardVerdict =
                 cards == null ? null : new CardVerdict(system.databases(), cards, new UnknownRefunds(system, run), run);
-        InFlight.Pending pending;
-        List<Difference> broken;
+        // Its own connections, so that it does not wait for those of the clients.
+        var recovery = new RecoveryProbe(new Services(system), "probe-" + newRunName());
         try (var requests = new OrderRequestPublisher(system, promises);
                 var supervisor = new ProcessSupervisor(system, log, processes, abandoned::get);
                 var servers = new MerchantServers(new Services(system))) {
             var clients = new ClientLoad(seed, tasks, run, services, requests, promises, cards);
             clients.prepare();
+            recovery.prepare();
             if (system.reachesLoopback()) {
                 servers.open(clients.merchants());
             } else {
                 out.println("The services cannot reach this machine: no webhooks.");
             }
-            disturbance.run(clients, supervisor);
-            counts.put("clients", clients.started());
-            counts.put("clients without an answer", clients.unserved());
+            Evidence.Faults faults = disturbance.run(clients, supervisor, recovery);
+            ClientOutcomes outcomes = clients.outcomes();
+            counts.put("clients", outcomes.started());
+            counts.put("clients without an answer", outcomes.started() - outcomes.finished());
             counts.put("processes that gave up and were started again", (long) supervisor.endedByThemselves());
-            out.println("All clients have finished.");
-            if (failovers != null) {
-                waiting.until("all services have recovered");
-                failovers.awaitRecovery();
-            }
-            if (cardVerdict != null) {
-                waiting.until("all card payments have settled", cardVerdict::unsettled);
-                cardVerdict.awaitSettled();
-            }
-            waiting.until(
-                    "no event is in flight", () -> system.inFlight().pending().toString());
-            pending = system.inFlight().awaitDrained(SETTLING);
+            out.println("All clients have ended.");
+
+            settle(audit, cardVerdict, waiting);
+            waiting.until("one more order is paid");
+            boolean finalOrderPaid = RecoveryProbe.paid(recovery.measure());
+            InFlight.Pending pending = drain(waiting);
             waiting.until("all webhooks have arrived");
             servers.await(SETTLING);
+
             waiting.until("the responses are compared with the databases");
-            broken = broken(run, promises, pending.none(), servers.arrivals(), failovers);
+            var broken = new ArrayList<>(runner.failedFailovers());
+            broken.addAll(outcomes.failures());
+            broken.addAll(audit.broken(promises, pending.none()));
+            broken.addAll(WebhookAudit.of(system.databases(), run, servers.arrivals()));
             counts.put("webhooks", (long) servers.arrivals().size());
             if (cardVerdict != null) {
                 broken.addAll(cardVerdict.differences(counts));
                 waiting.until("the provider's statements are imported and matched");
                 broken.addAll(cardVerdict.settlement(LedgerClient.of(system), counts));
             }
-        } catch (SQLException e) {
-            throw unreadable(e);
+            waiting.until("the books are reconciled");
+            Report books = Reconciliation.of(system);
+            counts.put("promises given", (long) promises.given().size());
+            long paid = countOrders(run, counts);
+            waiting.until("the console's work orders match the books");
+            RunAudit.Outcome workOrders = audit.workOrders(
+                    books.differences(), cardVerdict == null ? Set.of() : cardVerdict.repaidTwice(), counts);
+            broken.addAll(workOrders.unexpected());
+            var evidence = new Evidence(
+                    faults,
+                    new Evidence.Clients(outcomes.started(), outcomes.finished(), outcomes.firstReason()),
+                    paid,
+                    finalOrderPaid);
+            var result = new ChaosResult(
+                    seed,
+                    setting,
+                    pending.none() ? "" : pending.toString(),
+                    books,
+                    broken,
+                    runner.recoveries(),
+                    counts,
+                    workOrders.tolerated(),
+                    evidence);
+            // The data of a run with a finding stays as it is, for the search for the cause.
+            if (result.verdict() != Verdict.NOT_CLEAN) {
+                audit.sendLostRequestsAgain();
+            }
+            return result;
         }
-        waiting.until("the books are reconciled");
-        Report books = Reconciliation.of(system);
-        counts.put("promises given", (long) promises.given().size());
-        count(run, counts);
-        var result = new ChaosResult(
-                seed, setting, pending.none() ? "" : pending.toString(), books, broken, Map.copyOf(recoveries), counts);
-        try {
-            return failovers == null
-                    ? result
-                    : failovers.complete(
-                            result, left -> waiting.until("the console has a work order for each difference", left));
-        } catch (SQLException e) {
-            throw unreadable(e);
+    }
+
+    private void settle(RunAudit audit, @Nullable CardVerdict cardVerdict, WaitNotice waiting) {
+        if (standbys != null) {
+            waiting.until("all services have recovered");
+            audit.awaitRecovery();
         }
+        if (cardVerdict != null) {
+            waiting.until("all card payments have settled", cardVerdict::unsettled);
+            cardVerdict.awaitSettled();
+        }
+    }
+
+    private InFlight.Pending drain(WaitNotice waiting) {
+        waiting.until("no event is in flight", () -> system.inFlight().pending().toString());
+        return system.inFlight().awaitDrained(SETTLING);
     }
 
     private static String newRunName() {
         return Long.toString(System.currentTimeMillis(), 36);
     }
 
-    /** Each fault has its own thread, so that the schedule does not wait for its end. */
-    private void inject(List<ScheduledFault> schedule, FaultInjector faults, RecoveryProbe recovery, Runnable load) {
-        long start = System.nanoTime();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.submit(load);
-            for (ScheduledFault injection : schedule) {
-                long due = start + injection.at().toNanos();
-                for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-                    LockSupport.parkNanos(left);
-                }
-                threads.submit(() -> inject(injection, faults, recovery));
-            }
-        }
-    }
-
-    private void inject(ScheduledFault injection, FaultInjector faults, RecoveryProbe recovery) {
-        log.add(injection.toString());
-        try {
-            faults.inject(injection);
-        } catch (RuntimeException failed) {
-            notInjected.incrementAndGet();
-            if (injection.fault() == Fault.FAILOVER) {
-                failedFailovers.add(new Difference("failover-failed", injection.target(), failed.toString()));
-            }
-            log.add("%s: could not be done: %s".formatted(injection, failed));
-            out.printf(
-                    "  %5.1f s  %-50s could not be done: %s%n", injection.at().toMillis() / 1e3, injection, failed);
-            return;
-        }
-        Duration recovered = recovery.measure();
-        recoveries
-                .computeIfAbsent(injection.fault(), fault -> new CopyOnWriteArrayList<>())
-                .add(recovered);
-        String outcome = RecoveryProbe.describe(recovered);
-        log.add("%s: %s".formatted(injection, outcome));
-        out.printf("  %5.1f s  %-50s %s%n", injection.at().toMillis() / 1e3, injection, outcome);
-    }
-
-    private List<Difference> broken(
-            String run, Promises promises, boolean atRest, List<Arrival> webhooks, @Nullable FailoverVerdict failovers)
-            throws SQLException {
-        var broken = new ArrayList<>(failedFailovers);
-        broken.addAll(
-                failovers == null
-                        ? PromiseAudit.of(system.databases(), run, promises, atRest)
-                        : failovers.broken(run, promises, atRest));
-        broken.addAll(WebhookAudit.of(system.databases(), run, webhooks));
-        return broken;
-    }
-
-    private void count(String run, Map<String, Long> counts) {
+    /** Returns the number of paid orders. */
+    private long countOrders(String run, Map<String, Long> counts) throws SQLException {
         try (Connection order = system.databases().connect("order");
                 Connection account = system.databases().connect("account")) {
             String ofThisRun = " from orders where merchant_id like '" + run + "%'";
+            long paid = Sql.number(order, "select count(*)" + ofThisRun + " and state in (40, 60, 61, 62)");
             counts.put("orders", Sql.number(order, "select count(*)" + ofThisRun));
-            counts.put("  paid", Sql.number(order, "select count(*)" + ofThisRun + " and state in (40, 60, 61, 62)"));
+            counts.put("  paid", paid);
             counts.put(
                     "  canceled and compensated", Sql.number(order, "select count(*)" + ofThisRun + " and state = 51"));
             counts.put(
@@ -447,13 +428,7 @@ public final class Chaos {
                             account,
                             "select count(*) from work_orders where refund_no is not null and merchant_id like '" + run
                                     + "%'"));
-        } catch (SQLException e) {
-            throw unreadable(e);
+            return paid;
         }
-    }
-
-    private static StackFailure unreadable(SQLException e) {
-        return new StackFailure(
-                "Cannot read the databases: " + e.getMessage() + ". See " + Layout.command("status"), e);
     }
 }

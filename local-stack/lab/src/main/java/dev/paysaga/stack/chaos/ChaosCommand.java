@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "chaos",
         description =
-                "Runs load with faults, then checks that nothing was lost or doubled and that all answers to clients hold.")
+                "Runs load with faults, then checks that nothing was lost or doubled and that all answers to clients hold."
+                        + " Exits 0 if the run is clean, 1 if it is not, and 3 if it is inconclusive.")
 public final class ChaosCommand extends PaysagaCommand {
 
     /** From this number of minutes on, faster starts save more time than the creation of their caches takes. */
@@ -92,7 +93,7 @@ public final class ChaosCommand extends PaysagaCommand {
         if (markdown != null) {
             append(markdown, result.markdown() + "\n");
         }
-        return result.clean() ? 0 : 1;
+        return result.verdict().exitCode();
     }
 
     private ChaosResult inContainers() {

@@ -3,6 +3,7 @@ package dev.paysaga.stack.chaos;
 import dev.paysaga.stack.chaos.faults.RunLog;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.chaos.verdict.OrderTimeline;
+import dev.paysaga.stack.chaos.verdict.Verdict;
 import dev.paysaga.stack.processes.PaymentSystem;
 import java.io.PrintStream;
 import java.sql.SQLException;
@@ -24,7 +25,11 @@ record ChaosReport(PaymentSystem system, RunLog log, PrintStream out) {
         result.tolerated().forEach(difference -> out.println("  tolerated: " + difference));
         out.println();
         out.print(result.markdown());
-        if (!result.clean()) {
+        if (result.verdict() == Verdict.INCONCLUSIVE) {
+            out.printf(
+                    "%nINCONCLUSIVE: nothing is wrong, but this run proves too little. The seed is %d.%n",
+                    result.seed());
+        } else if (result.verdict() == Verdict.NOT_CLEAN) {
             out.printf("%nNOT CLEAN. The seed is %d.%n", result.seed());
             if (!result.pending().isEmpty()) {
                 out.println("  still in flight: " + result.pending());
@@ -39,6 +44,7 @@ record ChaosReport(PaymentSystem system, RunLog log, PrintStream out) {
                 log.entries().forEach(entry -> out.printf("  %s  %s%n", time(entry.at()), entry.text()));
             }
         }
+        result.evidence().missing().forEach(missing -> out.println("  ? " + missing));
     }
 
     /** The history of an order together with the faults. */

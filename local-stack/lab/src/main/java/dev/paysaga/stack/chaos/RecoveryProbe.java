@@ -38,8 +38,13 @@ final class RecoveryProbe {
 
     /** @param measured a result of {@link #measure} */
     static String describe(Duration measured) {
-        String outcome = measured.equals(TIMEOUT) ? "no order paid within %.0f s" : "recovered after %5.1f s";
+        String outcome = paid(measured) ? "recovered after %5.1f s" : "no order paid within %.0f s";
         return String.format(Locale.ROOT, outcome, measured.toMillis() / 1e3);
+    }
+
+    /** @param measured a result of {@link #measure} */
+    static boolean paid(Duration measured) {
+        return !measured.equals(TIMEOUT);
     }
 
     /** Places orders until one is paid; returns the time limit if none is. */

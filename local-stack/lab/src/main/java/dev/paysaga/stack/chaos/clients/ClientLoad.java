@@ -2,20 +2,15 @@ package dev.paysaga.stack.chaos.clients;
 
 import dev.paysaga.stack.chaos.clients.Promise.Terms;
 import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.client.UnexpectedAnswer;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -62,13 +57,10 @@ public final class ClientLoad {
     private final long seed;
     private final TaskChoice tasks;
     private final OrderRequestPublisher requests;
-    private final Promises promises;
     private final @Nullable CardClients cards;
     private final List<ShopClient> shops = new ArrayList<>();
     private final Semaphore permits = new Semaphore(CONCURRENT_CLIENTS, true);
-    private final AtomicLong started = new AtomicLong();
-    private final AtomicLong served = new AtomicLong();
-    private final AtomicLong unserved = new AtomicLong();
+    private final ClientOutcomes outcomes;
 
     /** @param cards serves every third client; null for wallet orders only */
     public ClientLoad(
@@ -83,7 +75,7 @@ public final class ClientLoad {
         this.seed = seed;
         this.tasks = tasks;
         this.requests = requests;
-        this.promises = promises;
+        this.outcomes = new ClientOutcomes(promises);
         for (int number = 1; number <= MERCHANTS; number++) {
             shops.add(new ShopClient(services, promises, name + "-" + number));
         }
@@ -101,19 +93,9 @@ public final class ClientLoad {
         return shops.stream().map(ShopClient::merchantId).toList();
     }
 
-    /** The number of clients that were started. */
-    public long started() {
-        return started.get();
-    }
-
-    /** The number of clients that got all their answers. */
-    public long served() {
-        return served.get();
-    }
-
-    /** The number of clients that gave up without an answer. */
-    public long unserved() {
-        return unserved.get();
+    /** How the clients have ended so far. */
+    public ClientOutcomes outcomes() {
+        return outcomes;
     }
 
     /** Starts clients for this time, and returns when all have finished. */
@@ -137,38 +119,27 @@ public final class ClientLoad {
                     LockSupport.parkNanos(left);
                 }
                 long client = number;
-                threads.submit(() -> serve(client));
+                threads.execute(() -> outcomes.run("client " + client, () -> serve(client)));
             }
         }
     }
 
-    private void serve(long number) {
-        started.incrementAndGet();
+    private void serve(long number) throws InterruptedException {
         // Multiplied so that neighbouring seeds and numbers lead to different random values.
         var random = new Random(seed * 0x9E3779B97F4A7C15L + number);
         ShopClient shop = shops.get(random.nextInt(shops.size()));
+        if (!permits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            throw new IllegalStateException(
+                    "it waited " + PERMIT_TIMEOUT_SECONDS + " s behind " + CONCURRENT_CLIENTS + " active clients");
+        }
         try {
-            if (!permits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                unserved.incrementAndGet();
-                return;
+            if (cards != null && number % 3 == 0) {
+                cards.serve(shop, "o-" + number, random);
+            } else {
+                run(tasks.choose(number, random), shop, "o-" + number, random);
             }
-            try {
-                if (cards != null && number % 3 == 0) {
-                    cards.serve(shop, "o-" + number, random);
-                } else {
-                    run(tasks.choose(number, random), shop, "o-" + number, random);
-                }
-                served.incrementAndGet();
-            } finally {
-                permits.release();
-            }
-        } catch (UnexpectedAnswer refused) {
-            promises.unexpected(refused.answer());
-            unserved.incrementAndGet();
-        } catch (IllegalStateException | UncheckedIOException noAnswer) {
-            unserved.incrementAndGet();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        } finally {
+            permits.release();
         }
     }
 
@@ -257,7 +228,7 @@ public final class ClientLoad {
         String orderId = shop.place(terms, ShopClient.newKey());
         if (shop.awaitPaid(orderId)) {
             long part = terms.amount() / 3;
-            concurrently(List.of(
+            Concurrently.run(List.of(
                     () -> shop.refund(orderId, "part-1", part, terms.sku(), 1),
                     () -> shop.refund(orderId, "part-2", part, terms.sku(), 0)));
             shop.refund(orderId, TOO_MUCH, terms.amount(), terms.sku(), 0);
@@ -272,18 +243,6 @@ public final class ClientLoad {
     }
 
     private static void concurrently(int times, Runnable action) {
-        concurrently(Collections.nCopies(times, action));
-    }
-
-    /** @throws IllegalStateException if one of them got no answer */
-    private static void concurrently(List<Runnable> actions) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            CompletableFuture.allOf(actions.stream()
-                            .map(action -> CompletableFuture.runAsync(action, threads))
-                            .toArray(CompletableFuture<?>[]::new))
-                    .join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof IllegalStateException known ? known : e;
-        }
+        Concurrently.run(Collections.nCopies(times, action));
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -43,18 +42,17 @@ public final class FaultInjector {
 
     private static final Duration CLEANING = Duration.ofMinutes(2);
 
-    /** Class of SQLSTATEs. */
-    private static final String NO_CONNECTION = "08";
+    /** Another fault can keep a target or the broker down for this long, including its start on a busy machine. */
+    private static final Duration RETRYING = Duration.ofMinutes(2);
 
-    /** SQLSTATEs while PostgreSQL stops or starts: admin_shutdown, crash_shutdown, cannot_connect_now. */
-    private static final Set<String> SHUTTING_DOWN = Set.of("57P01", "57P02", "57P03");
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(2);
 
     private final PaymentSystem system;
     private final ProcessSupervisor supervisor;
     private final NetworkFaults network;
     private final TopicFaults records;
     private final @Nullable StandbyFaults standbys;
-    private final Map<String, Lock> databaseLocks = new ConcurrentHashMap<>();
+    private final Map<String, Lock> locks = new ConcurrentHashMap<>();
 
     /** @param standbys null for a run without lag and failover */
     public FaultInjector(
@@ -107,19 +105,35 @@ public final class FaultInjector {
         return targets;
     }
 
-    /** Causes a fault and ends it. Returns when it has ended. */
+    /**
+     * Causes a fault and ends it. Returns when it has ended.
+     *
+     * @throws RuntimeException if the fault could not be injected
+     */
     public void inject(ScheduledFault injection) {
-        if (standbys == null || !injection.target().matches("[a-z]+-db")) {
-            cause(injection);
-            return;
-        }
-        // A failover can take longer than the schedule allows for, and must not be killed while it moves files.
-        Lock lock = databaseLocks.computeIfAbsent(injection.target(), database -> new ReentrantLock(true));
+        // A fault can take longer than the schedule allows for. A failover must not be killed while it moves files.
+        Lock lock = locks.computeIfAbsent(injection.target(), target -> new ReentrantLock(true));
         lock.lock();
         try {
-            cause(injection);
+            // A failover that fails is a finding, which another attempt would hide.
+            retry(injection.fault() == Fault.FAILOVER ? Duration.ZERO : RETRYING, () -> cause(injection));
         } finally {
             lock.unlock();
+        }
+    }
+
+    private static void retry(Duration atMost, Runnable attempt) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        while (true) {
+            try {
+                attempt.run();
+                return;
+            } catch (RuntimeException failed) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw failed;
+                }
+                waitFor(BETWEEN_ATTEMPTS);
+            }
         }
     }
 
@@ -128,14 +142,15 @@ public final class FaultInjector {
         switch (injection.fault()) {
             case KILL -> {
                 supervisor.holdDown(target);
-                system.kill(target);
-                waitFor(injection.lasting());
-                supervisor.release(target);
+                try {
+                    requireRunning(system.kill(target));
+                    waitFor(injection.lasting());
+                } finally {
+                    supervisor.release(target);
+                }
             }
             case PAUSE -> {
-                if (!system.pause(target)) {
-                    throw new IllegalStateException("it was not running");
-                }
+                requireRunning(system.pause(target));
                 waitFor(injection.lasting());
                 system.resume(target);
             }
@@ -151,11 +166,7 @@ public final class FaultInjector {
                 waitFor(injection.lasting());
                 network.mend(target);
             }
-            case FULL_DISK -> {
-                fill(serviceOf(target));
-                waitFor(injection.lasting());
-                clean(serviceOf(target));
-            }
+            case FULL_DISK -> fill(serviceOf(target), injection.lasting());
             case REPLAY -> {
                 if (records.publishAgain(target) == 0) {
                     throw new IllegalStateException("nothing was published");
@@ -193,9 +204,19 @@ public final class FaultInjector {
 
     private void restart(String process, Duration clock) {
         supervisor.holdDown(process);
-        system.stop(process);
-        network.moveClock(process, clock);
-        supervisor.release(process);
+        try {
+            boolean stopped = system.stop(process).isPresent();
+            network.moveClock(process, clock);
+            requireRunning(stopped);
+        } finally {
+            supervisor.release(process);
+        }
+    }
+
+    private static void requireRunning(boolean running) {
+        if (!running) {
+            throw new IllegalStateException("it was not running");
+        }
     }
 
     private static String serviceOf(String database) {
@@ -206,19 +227,18 @@ public final class FaultInjector {
         try {
             system.databases().execute(service, CUT);
         } catch (SQLException e) {
-            // The database is down because of another fault, so it has no connections.
+            throw new IllegalStateException("the connections could not be ended: " + e.getMessage(), e);
         }
     }
 
-    private void fill(String service) {
+    private void fill(String service, Duration lasting) {
         try {
             FullDisk.fill(system.databases(), service);
+            waitFor(lasting);
         } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
-            if (!state.startsWith(NO_CONNECTION) && !SHUTTING_DOWN.contains(state)) {
-                throw new IllegalStateException("the disk could not be filled: " + e.getMessage(), e);
-            }
-            // The database is down because of another fault, and cannot store rows either.
+            throw new IllegalStateException("the disk could not be filled: " + e.getMessage(), e);
+        } finally {
+            clean(service);
         }
     }
 

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
  * Lets the card payments of a run settle, and audits them.
@@ -122,6 +124,15 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                 "  net cents in the ledger",
                 sum(audit.ledger().values(), posted -> posted.captured() - posted.refunded() - posted.withdrawn()));
         return audit.differences();
+    }
+
+    /** The ids of the orders for which the provider has returned more than it captured. */
+    public Set<String> repaidTwice() {
+        return clients.accounts().stream()
+                .flatMap(account -> account.books().payments().stream())
+                .filter(payment -> payment.refunded() + payment.withdrawn() > payment.captured())
+                .map(payment -> String.valueOf(payment.orderId()))
+                .collect(Collectors.toSet());
     }
 
     /** Imports each merchant's statements. Call it last, since it adds a payout and a fee to the provider's books. */

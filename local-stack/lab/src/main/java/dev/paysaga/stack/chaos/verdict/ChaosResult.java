@@ -16,10 +16,10 @@ import java.util.TreeMap;
  *
  * @param pending the work that was still in flight after the time limit; empty if none
  * @param books the result of reconciliation
- * @param broken the answers to clients that do not hold
+ * @param broken the responses to clients that do not hold, and all other findings outside the books
  * @param recoveries the time from the end of each fault until an order was paid again, by kind of fault
  * @param counts numbers of the run by name, in the order in which they are printed
- * @param tolerated with asynchronous standbys: lost requests that were never published, and differences that have a work order
+ * @param tolerated with asynchronous standbys: lost requests that were never published, and the differences that they explain
  */
 public record ChaosResult(
         long seed,
@@ -29,7 +29,8 @@ public record ChaosResult(
         List<Difference> broken,
         Map<Fault, List<Duration>> recoveries,
         Map<String, Long> counts,
-        List<Difference> tolerated) {
+        List<Difference> tolerated,
+        Evidence evidence) {
 
     public ChaosResult {
         broken = List.copyOf(broken);
@@ -37,21 +38,16 @@ public record ChaosResult(
         tolerated = List.copyOf(tolerated);
     }
 
-    /** A result in which no difference is tolerated. */
-    public ChaosResult(
-            long seed,
-            String setting,
-            String pending,
-            Report books,
-            List<Difference> broken,
-            Map<Fault, List<Duration>> recoveries,
-            Map<String, Long> counts) {
-        this(seed, setting, pending, books, broken, recoveries, counts, List.of());
+    /** A finding makes a run not clean, even if it also lacks evidence. */
+    public Verdict verdict() {
+        if (!pending.isEmpty() || !wrong().isEmpty()) {
+            return Verdict.NOT_CLEAN;
+        }
+        return evidence.missing().isEmpty() ? Verdict.CLEAN : Verdict.INCONCLUSIVE;
     }
 
-    /** Whether no work is in flight, and nothing is {@link #wrong}. */
     public boolean clean() {
-        return pending.isEmpty() && wrong().isEmpty();
+        return verdict() == Verdict.CLEAN;
     }
 
     /** All differences that are not tolerated. */
@@ -81,7 +77,7 @@ public record ChaosResult(
     public String markdown() {
         var text = new StringBuilder();
         text.append(setting).append(", seed ").append(seed).append(": **");
-        text.append(clean() ? "clean" : "NOT CLEAN").append("**\n\n");
+        text.append(verdict().text()).append("**\n\n");
         text.append("| fault | times | longest recovery | median |\n| --- | ---: | ---: | ---: |\n");
         new TreeMap<>(recoveries).forEach((fault, all) -> {
             List<Duration> sorted = all.stream().sorted().toList();

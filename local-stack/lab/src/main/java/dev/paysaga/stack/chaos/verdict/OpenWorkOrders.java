@@ -8,38 +8,51 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The open work orders of all services and the console, and the differences that they report to an operator. */
-record OpenWorkOrders(List<WorkOrder> all) {
+/** The open work orders of all services and the console. */
+public record OpenWorkOrders(List<WorkOrder> all) {
 
-    /** Kinds that report a problem with the order as a whole. A suspended refund is routine, and explains no difference. */
-    private static final Set<String> ABOUT_AN_ORDER =
-            Set.of("MISSING_AFTER_RECOVERY", "NOT_RECOVERED", "DUPLICATE_ORDER", "EVENT_PARKED", "SAGA_STUCK");
+    /** @param refundNo empty if it is about no refund */
+    public record WorkOrder(
+            String id, String service, String kind, String aggregateId, String refundNo, String detail) {
 
-    record WorkOrder(String kind, String aggregateId, String detail) {
-
-        private boolean reports(Difference difference) {
-            if (kind.equals("RECONCILIATION_DIFFERENCE")) {
-                return detail.startsWith(difference.rule() + " " + difference.subject() + ":");
-            }
-            return ABOUT_AN_ORDER.contains(kind)
-                    && (difference.subject().startsWith(aggregateId)
-                            || difference.detail().contains(aggregateId));
+        /** Whether the console has opened it for this difference. */
+        boolean reports(Difference difference) {
+            return kind.equals("RECONCILIATION_DIFFERENCE")
+                    && detail.startsWith(difference.rule() + " " + difference.subject() + ":");
         }
     }
 
-    static OpenWorkOrders read(Databases databases) throws SQLException {
+    public static OpenWorkOrders read(Databases databases) throws SQLException {
         var all = new ArrayList<WorkOrder>();
         for (String service : Databases.ALL) {
             try (Connection database = databases.connect(service)) {
-                Sql.each(
-                        database,
-                        "select kind, aggregate_id, detail from work_orders where status = ?",
-                        List.of("OPEN"),
-                        row -> all.add(new WorkOrder(row.getString(1), row.getString(2), row.getString(3))));
+                // A stack that has never run its console has no such table there.
+                if (Sql.number(database, "select count(to_regclass('work_orders'))") > 0) {
+                    Sql.each(
+                            database,
+                            "select id, kind, aggregate_id, coalesce(refund_no, ''), detail from work_orders where status = ?",
+                            List.of("OPEN"),
+                            row -> all.add(new WorkOrder(
+                                    row.getString(1),
+                                    service,
+                                    row.getString(2),
+                                    row.getString(3),
+                                    row.getString(4),
+                                    row.getString(5))));
+                }
             }
         }
         return new OpenWorkOrders(all);
+    }
+
+    /** Without those that were open before, because a stack keeps its data between runs. */
+    OpenWorkOrders since(OpenWorkOrders before) {
+        Set<String> known = before.all.stream().map(WorkOrder::id).collect(Collectors.toSet());
+        return new OpenWorkOrders(all.stream()
+                .filter(workOrder -> !known.contains(workOrder.id()))
+                .toList());
     }
 
     boolean report(Difference difference) {

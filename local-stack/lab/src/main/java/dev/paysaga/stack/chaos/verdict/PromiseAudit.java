@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the answers that clients received with the databases of the services. Use it when no event is in flight. */
-public final class PromiseAudit {
+final class PromiseAudit {
 
     // The stored state codes, repeated here so that a wrong code in a service is found.
     static final int CANCELED = 51;
@@ -58,18 +58,7 @@ public final class PromiseAudit {
 
     PromiseAudit() {}
 
-    /**
-     * All answers that do not hold, and all orders without a request.
-     *
-     * @param merchants the common beginning of the names of the merchants
-     * @param atRest whether no event is in flight, so that open orders are differences
-     * @throws SQLException if a database cannot be read
-     */
-    public static List<Difference> of(Databases databases, String merchants, Promises promises, boolean atRest)
-            throws SQLException {
-        return read(databases, merchants).differences(promises, atRest);
-    }
-
+    /** @param merchants the common beginning of the names of the merchants */
     static PromiseAudit read(Databases databases, String merchants) throws SQLException {
         var audit = new PromiseAudit();
         try (Connection order = databases.connect("order");
@@ -115,6 +104,26 @@ public final class PromiseAudit {
         var distinct = new LinkedHashMap<String, Difference>();
         lost.values().forEach(loss -> distinct.putIfAbsent(loss.rule() + " " + loss.subject(), loss));
         return List.copyOf(distinct.values());
+    }
+
+    /** The {@link #allowedLosses allowed losses}, with the deposits and receipts among them. */
+    RecordedLosses losses() {
+        var lostDeposits = new HashMap<String, Promise.Deposit>();
+        var lostReceipts = new HashMap<String, Promise.Receipt>();
+        for (Promise promise : lost.keySet()) {
+            if (promise instanceof Promise.Deposit deposit) {
+                lostDeposits.put(deposit.merchant() + "/" + deposit.depositNo(), deposit);
+            } else if (promise instanceof Promise.Receipt receipt) {
+                lostReceipts.put(receipt.merchant() + "/" + receipt.receiptNo(), receipt);
+            }
+        }
+        return new RecordedLosses(
+                allowedLosses(), List.copyOf(lostDeposits.values()), List.copyOf(lostReceipts.values()));
+    }
+
+    /** The stored orders by id. */
+    Map<String, Terms> terms() {
+        return orders.values().stream().collect(Collectors.toMap(Order::id, Order::terms));
     }
 
     /** A lost order or wallet is not found, and the number of a lost order can be used for other content. */

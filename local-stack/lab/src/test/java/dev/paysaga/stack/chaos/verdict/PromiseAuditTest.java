@@ -119,6 +119,16 @@ final class PromiseAuditTest {
     }
 
     @Test
+    void a_lost_deposit_is_recorded_once_however_often_it_was_acknowledged() {
+        promises.add(new Promise.Deposit(Instant.ofEpochSecond(105), "m", "payer-1", "d-1", 300));
+        promises.add(new Promise.Deposit(Instant.ofEpochSecond(106), "m", "payer-1", "d-1", 300));
+
+        assertThat(audit.differences(promises, true, failover("account", "nothing")))
+                .isEmpty();
+        assertThat(audit.losses().deposits()).map(Promise.Deposit::amount).containsExactly(300L);
+    }
+
+    @Test
     void only_a_lost_order_may_be_not_found() {
         promises.add(new Promise.Accepted(Instant.ofEpochSecond(105), ID, TERMS));
         var notFound = new Answer(404, Map.of(), MissingNode.getInstance());

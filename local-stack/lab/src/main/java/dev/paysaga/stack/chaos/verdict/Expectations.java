@@ -1,0 +1,48 @@
+package dev.paysaga.stack.chaos.verdict;
+
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.stack.chaos.clients.ClientLoad;
+import dev.paysaga.stack.chaos.clients.Promise.Terms;
+import dev.paysaga.stack.chaos.verdict.OpenWorkOrders.WorkOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides which open work orders and differences follow from what the run's clients and failovers did.
+ *
+ * @param orders the run's orders by id
+ * @param repaidTwice the ids of the orders for which the provider has returned more than it captured
+ * @param failedOver the services whose database has failed over
+ */
+record Expectations(Map<String, Terms> orders, Set<String> repaidTwice, Set<String> failedOver, RecordedLosses losses) {
+
+    /** The differences that a recorded loss explains, and that the console has reported to the operators. */
+    List<Difference> tolerated(List<Difference> books, OpenWorkOrders open) {
+        return books.stream().filter(losses::explain).filter(open::report).toList();
+    }
+
+    /** @param books a work order about one of these differences is no further finding */
+    List<WorkOrder> unexpected(List<Difference> books, OpenWorkOrders open) {
+        return open.all().stream()
+                .filter(workOrder -> !isExpected(workOrder) && books.stream().noneMatch(workOrder::reports))
+                .toList();
+    }
+
+    private boolean isExpected(WorkOrder workOrder) {
+        Terms order = orders.get(workOrder.aggregateId());
+        return switch (workOrder.kind()) {
+            // CardAudit compares a card's money in suspense with the provider's books.
+            case "REFUND_SUSPENDED" ->
+                order != null && (order.byCard() || workOrder.refundNo().equals(ClientLoad.LATE));
+            case "REPAID_TWICE" -> repaidTwice.contains(workOrder.aggregateId());
+            case "REQUESTS_LOST" -> failedOver.contains(workOrder.service());
+            case "MISSING_AFTER_RECOVERY" ->
+                order != null
+                        && (workOrder.service().equals("account")
+                                ? losses.includeMoneyOf(order)
+                                : losses.includeStockOf(order));
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,161 @@
+package dev.paysaga.stack.chaos.verdict;
+
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.stack.chaos.clients.Promise;
+import dev.paysaga.stack.chaos.clients.Promises;
+import dev.paysaga.stack.chaos.faults.StandbyFaults;
+import dev.paysaga.stack.chaos.verdict.OpenWorkOrders.WorkOrder;
+import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.PaymentSystem;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a run's responses, events and work orders with the databases. Create it before the load. */
+public final class RunAudit {
+
+    /** The console opens a work order when it finds a difference again after 30 seconds. */
+    private static final Duration BETWEEN_RECONCILIATIONS = Duration.ofSeconds(10);
+
+    private static final int RECONCILIATIONS = 24;
+
+    /**
+     * @param unexpected a finding for each open work order that the run does not explain
+     * @param tolerated the lost requests that asynchronous standbys may lose, and the differences that follow from them
+     */
+    public record Outcome(List<Difference> unexpected, List<Difference> tolerated) {}
+
+    private final PaymentSystem system;
+    private final String merchants;
+    private final @Nullable StandbyFaults standbys;
+    private final Services services;
+    private final String token;
+    private final OpenWorkOrders before;
+    private Map<String, Promise.Terms> orders = Map.of();
+    private RecordedLosses losses = RecordedLosses.NONE;
+
+    /**
+     * @param merchants the common prefix of the merchants' names
+     * @param standbys null for a run without failovers
+     */
+    public RunAudit(PaymentSystem system, String merchants, @Nullable StandbyFaults standbys) throws SQLException {
+        this.system = system;
+        this.merchants = merchants;
+        this.standbys = standbys;
+        this.services = new Services(system);
+        this.token = services.token(null, List.of("ops"));
+        this.before = OpenWorkOrders.read(system.databases());
+    }
+
+    /** Waits until no service responds with 503 any more. */
+    public void awaitRecovery() {
+        Databases.ALL.forEach(service -> services.get(service, "/v1/work-orders?limit=1", token));
+    }
+
+    /**
+     * The responses and published decisions that do not hold, apart from the requests that may be lost.
+     *
+     * @param atRest whether no event is in flight
+     */
+    public List<Difference> broken(Promises promises, boolean atRest) throws SQLException {
+        var broken = new ArrayList<Difference>();
+        AllowedLoss allowed = AllowedLoss.NONE;
+        if (standbys != null) {
+            Published published = Published.read(system, merchants);
+            broken.addAll(DecisionAudit.differences(
+                    published, DecisionAudit.effects(system.databases(), merchants), promises.given()));
+            if (standbys.losesCommits()) {
+                allowed = new AllowedLoss(standbys.failovers(), published);
+            }
+        }
+        PromiseAudit audit = PromiseAudit.read(system.databases(), merchants);
+        broken.addAll(audit.differences(promises, atRest, allowed));
+        orders = audit.terms();
+        losses = audit.losses();
+        return broken;
+    }
+
+    /**
+     * Compares the open work orders with what the run explains. Call {@link #broken} first.
+     *
+     * @param books the differences that reconciliation has found
+     * @param repaidTwice the ids of the orders for which the provider has returned more than it captured
+     * @param counts receives the totals for the report
+     */
+    public Outcome workOrders(List<Difference> books, Set<String> repaidTwice, Map<String, Long> counts)
+            throws SQLException {
+        var expectations = new Expectations(orders, repaidTwice, failedOver(), losses);
+        OpenWorkOrders open = open();
+        for (int i = 0; i < RECONCILIATIONS && consoleLags(expectations, books, open); i++) {
+            services.post(Databases.CONSOLE, "/v1/reconciliations", "{}", token);
+            LockSupport.parkNanos(BETWEEN_RECONCILIATIONS.toNanos());
+            open = open();
+        }
+        List<Difference> tolerated = expectations.tolerated(books, open);
+        if (standbys != null && standbys.losesCommits()) {
+            count(counts, "unpublished requests lost in a failover", rules(losses.requests()));
+            count(counts, "differences with a work order", rules(tolerated));
+        }
+        count(counts, "open work orders", open.all().stream().map(WorkOrder::kind));
+        return new Outcome(
+                expectations.unexpected(books, open).stream()
+                        .map(workOrder -> new Difference(
+                                "unexpected-work-order",
+                                workOrder.aggregateId(),
+                                workOrder.kind() + " of " + workOrder.service() + ": " + workOrder.detail()))
+                        .toList(),
+                Stream.concat(losses.requests().stream(), tolerated.stream()).toList());
+    }
+
+    /** Whether its next reconciliations may still open a work order that is due, or close one whose difference is gone. */
+    private boolean consoleLags(Expectations expectations, List<Difference> books, OpenWorkOrders open) {
+        return books.stream().anyMatch(difference -> losses.explain(difference) && !open.report(difference))
+                || expectations.unexpected(books, open).stream()
+                        .anyMatch(workOrder -> workOrder.kind().equals("RECONCILIATION_DIFFERENCE"));
+    }
+
+    /** Sends the lost deposits and receipts again, as their work orders ask. Otherwise the next run would find differences without a loss. */
+    public void sendLostRequestsAgain() {
+        losses.deposits()
+                .forEach(deposit -> services.post(
+                        "account",
+                        "/v1/accounts/" + deposit.account() + "/deposits",
+                        Services.json(Map.of("depositNo", deposit.depositNo(), "amount", deposit.amount())),
+                        services.merchant(deposit.merchant()).token()));
+        losses.receipts()
+                .forEach(receipt -> services.merchant(receipt.merchant())
+                        .receive(receipt.sku(), receipt.receiptNo(), receipt.quantity()));
+    }
+
+    private OpenWorkOrders open() throws SQLException {
+        return OpenWorkOrders.read(system.databases()).since(before);
+    }
+
+    private Set<String> failedOver() {
+        return standbys == null
+                ? Set.of()
+                : standbys.failovers().stream()
+                        .map(StandbyFaults.Failover::service)
+                        .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> rules(List<Difference> differences) {
+        return differences.stream().map(Difference::rule);
+    }
+
+    private static void count(Map<String, Long> counts, String heading, Stream<String> names) {
+        counts.put(heading, 0L);
+        names.forEach(name -> {
+            counts.merge(heading, 1L, Long::sum);
+            counts.merge("  " + name, 1L, Long::sum);
+        });
+    }
+}

@@ -1,0 +1,112 @@
+package dev.paysaga.stack.chaos.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.stack.chaos.clients.Promise;
+import dev.paysaga.stack.chaos.clients.Promise.Terms;
+import dev.paysaga.stack.chaos.verdict.OpenWorkOrders.WorkOrder;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A failover of account-service's database has lost 300 of Ada's money, and one of inventory-service's has lost 2 units of tea. */
+final class ExpectationsTest {
+
+    private final Expectations expectations = new Expectations(
+            Map.of(
+                    "ada-tea", order("ada", "tea"),
+                    "bob-rice", order("bob", "rice"),
+                    "card", order("", "rice"),
+                    "returned", order("", "rice")),
+            Set.of("returned"),
+            Set.of("account", "inventory"),
+            new RecordedLosses(
+                    List.of(),
+                    List.of(
+                            new Promise.Deposit(Instant.EPOCH, "m", "ada", "d-1", 100),
+                            new Promise.Deposit(Instant.EPOCH, "m", "ada", "d-2", 200)),
+                    List.of(new Promise.Receipt(Instant.EPOCH, "m", "tea", "r-1", 2))));
+
+    @ParameterizedTest(name = "{0} of {1} by {2}, with a work order about {3}: tolerated is {4}")
+    @CsvSource(textBlock = """
+            wallet-overdrawn,            m/ada,   -300, m/ada,   true
+            wallet-overdrawn,            m/ada,   -301, m/ada,   false
+            wallet-overdrawn,            m/ada,   -300, m/bob,   false
+            wallet-overdrawn,            m/bob,     -1, m/bob,   false
+            wallet-overdrawn,            n/ada,     -1, n/ada,   false
+            oversold,                    m/tea,     -2, m/tea,   true
+            oversold,                    m/tea,     -3, m/tea,   false
+            oversold,                    m/tea,      1, m/tea,   false
+            oversold,                    m/rice,    -1, m/rice,  false
+            ledger-does-not-sum-to-zero, EUR,     -300, EUR,     false
+            balance-differs-from-ledger, m/ada,   -300, m/ada,   false
+            event-lost,                  ada-tea,     , ada-tea, false
+            order-not-settled,           ada-tea,     , ada-tea, false
+            refunds-exceed-capture,      ada-tea,  300, ada-tea, false
+            a-rule-of-a-later-release,   m/ada,     -1, m/ada,   false
+            """)
+    void a_difference_needs_a_recorded_loss_that_explains_it_and_its_own_work_order(
+            String rule, String subject, Long amount, String reported, boolean tolerated) {
+        var found = List.of(new Difference(rule, subject, "detail", null, "m", "EUR", amount));
+        var open = open("console", "RECONCILIATION_DIFFERENCE", "x", "", rule + " " + reported + ": detail");
+
+        assertThat(expectations.tolerated(found, open)).isEqualTo(tolerated ? found : List.of());
+        assertThat(expectations.unexpected(found, open)).hasSize(subject.equals(reported) ? 0 : 1);
+    }
+
+    @ParameterizedTest(name = "{1} of {0} about {2} {3}: expected is {4}")
+    @CsvSource(textBlock = """
+            account,   REFUND_SUSPENDED,       bob-rice, late, true
+            account,   REFUND_SUSPENDED,       bob-rice, all,  false
+            account,   REFUND_SUSPENDED,       card,     r-1,  true
+            account,   REFUND_SUSPENDED,       unknown,  late, false
+            account,   REPAID_TWICE,           returned, '',   true
+            account,   REPAID_TWICE,           card,     '',   false
+            account,   REQUESTS_LOST,          x,        '',   true
+            order,     REQUESTS_LOST,          x,        '',   false
+            account,   MISSING_AFTER_RECOVERY, ada-tea,  '',   true
+            account,   MISSING_AFTER_RECOVERY, bob-rice, '',   false
+            inventory, MISSING_AFTER_RECOVERY, ada-tea,  '',   true
+            inventory, MISSING_AFTER_RECOVERY, bob-rice, '',   false
+            """)
+    void a_work_order_needs_its_cause_in_the_run(
+            String service, String kind, String about, String refundNo, boolean expected) {
+        assertThat(expectations.unexpected(List.of(), open(service, kind, about, refundNo, "")))
+                .hasSize(expected ? 0 : 1);
+    }
+
+    @Test
+    void no_other_kind_of_work_order_is_expected() {
+        assertThat(Arrays.stream(WorkOrderKind.values())
+                        .map(Enum::name)
+                        .filter(kind -> expectations
+                                .unexpected(List.of(), open("account", kind, "ada-tea", "late", ""))
+                                .isEmpty()))
+                .containsExactlyInAnyOrder("REFUND_SUSPENDED", "REQUESTS_LOST", "MISSING_AFTER_RECOVERY");
+    }
+
+    @Test
+    void a_work_order_of_an_earlier_run_is_left_out() {
+        OpenWorkOrders before = open("order", "SAGA_STUCK", "old", "", "");
+        OpenWorkOrders later = open("order", "SAGA_STUCK", "new", "", "");
+        var both =
+                new OpenWorkOrders(List.of(before.all().getFirst(), later.all().getFirst()));
+
+        assertThat(both.since(before)).isEqualTo(later);
+    }
+
+    private static OpenWorkOrders open(String service, String kind, String about, String refundNo, String detail) {
+        return new OpenWorkOrders(List.of(new WorkOrder("id-" + about, service, kind, about, refundNo, detail)));
+    }
+
+    private static Terms order(String payer, String sku) {
+        return new Terms("m", "o-1", payer, "EUR", sku, 1, 300);
+    }
+}
