@@ -590,15 +590,6 @@
                             </palantirJavaFormat>
                         </java>
                     </configuration>
-                    <executions>
-                        <execution>
-                            <id>formatted</id>
-                            <phase>verify</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
-                        </execution>
-                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -773,8 +764,28 @@
                 <artifactId>maven-failsafe-plugin</artifactId>
             </plugin>
             <plugin>
+                <!-- The format of all modules is checked here, before any test, so that a fault does not cost a whole build. -->
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
+                <inherited>false</inherited>
+                <executions>
+                    <execution>
+                        <id>formatted</id>
+                        <phase>verify</phase>
+                        <goals>
+                            <goal>check</goal>
+                        </goals>
+                    </execution>
+                </executions>
+                <configuration>
+                    <java>
+                        <includes>
+                            <include>*/src/*/java/**/*.java</include>
+                            <include>*/*/src/*/java/**/*.java</include>
+                            <include>*/*/*/src/*/java/**/*.java</include>
+                        </includes>
+                    </java>
+                </configuration>
             </plugin>
         </plugins>
     </build>
