@@ -77,6 +77,7 @@
         <jazzer.version>0.30.0</jazzer.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <archunit.version>1.5.1</archunit.version>
+        <japicmp.version>0.27.0</japicmp.version>
         <kubernetes-client.version>24.0.0</kubernetes-client.version>
         <jqwik.version>1.10.1</jqwik.version>
         <jte.version>3.2.5</jte.version>
@@ -369,6 +370,11 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit-junit6</artifactId>
                 <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp</artifactId>
+                <version>${japicmp.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.kubernetes</groupId>

@@ -14,6 +14,8 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # PublicApiIT builds the last release
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

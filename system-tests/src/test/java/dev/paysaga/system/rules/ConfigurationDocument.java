@@ -58,6 +58,12 @@ final class ConfigurationDocument {
                 .toList();
     }
 
+    static List<String> names() throws IOException {
+        return properties().stream()
+                .map(property -> property.path("name").asString())
+                .toList();
+    }
+
     private static List<JsonNode> properties() throws IOException {
         var properties = new ArrayList<JsonNode>();
         for (URL file :

@@ -57,12 +57,9 @@ class DocumentedBuildsTest {
 
     @Test
     void documented_tests_exist() throws IOException {
-        Set<String> classes;
-        try (Stream<Path> files = Files.walk(Repository.ROOT)) {
-            classes = files.filter(file -> file.toString().contains("/src/test/java/"))
-                    .map(file -> file.getFileName().toString().replace(".java", ""))
-                    .collect(Collectors.toSet());
-        }
+        Set<String> classes = Repository.sources("**/src/test/java/**").stream()
+                .map(file -> file.getFileName().toString().replace(".java", ""))
+                .collect(Collectors.toSet());
 
         assertThat(named(TESTS))
                 .isNotEmpty()

@@ -25,7 +25,6 @@ final class DocumentsTest {
     private static final Pattern LINK =
             Pattern.compile("(?:]\\(|<(?:img|source) [^>]*src(?:set)?=\")([^)\"#\\s]+)(?:#([^)\\s]+))?[)\"]");
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
-    private static final Pattern METER = Pattern.compile("[bB]uilder\\(\\s*\"(paysaga\\.[a-z.]+)\"");
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
     @Test
@@ -75,9 +74,10 @@ final class DocumentsTest {
     void each_metric_is_documented() throws IOException {
         String explained = Files.readString(DOCS.resolve("metrics.md"));
 
-        assertThat(meters())
+        assertThat(PublicNames.metrics())
+                .filteredOn(line -> !line.contains("{"))
                 .isNotEmpty()
-                .allSatisfy(meter -> assertThat(explained).contains("`" + meter.replace('.', '_')));
+                .allSatisfy(metric -> assertThat(explained).contains("`" + metric + "`"));
     }
 
     @Test
@@ -136,17 +136,5 @@ final class DocumentsTest {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile).collect(Collectors.toSet());
         }
-    }
-
-    private static Set<String> meters() throws IOException {
-        var meters = new TreeSet<String>();
-        try (Stream<Path> files = Files.walk(HOME)) {
-            for (Path source : files.filter(file -> file.toString().contains("/src/main/java/")
-                            && file.toString().endsWith(".java"))
-                    .toList()) {
-                METER.matcher(Files.readString(source)).results().forEach(meter -> meters.add(meter.group(1)));
-            }
-        }
-        return meters;
     }
 }

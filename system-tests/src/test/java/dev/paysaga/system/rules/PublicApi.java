@@ -1,56 +1,83 @@
 package dev.paysaga.system.rules;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import java.util.Optional;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import dev.paysaga.statements.Details;
+import dev.paysaga.statements.Line;
+import dev.paysaga.statements.Statement;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The public API of the published libraries as text: a line for each type and each public or protected member, with all types that a
- * compiled caller refers to.
- */
+/** The public types of the published libraries and of the API for provider adapters. */
 final class PublicApi {
 
     private static final Set<JavaModifier> SYNTHETIC = Set.of(JavaModifier.SYNTHETIC, JavaModifier.BRIDGE);
 
-    private final JavaClasses classes;
+    /** {@code PaymentProvider} and the types in its signatures. */
+    private static final DescribedPredicate<JavaClass> FOR_ADAPTERS = resideInAnyPackage(
+                    "dev.paysaga.account.provider", "dev.paysaga.account.domain.provider")
+            .or(belongToAnyOf(Statement.class, Line.class, Details.class));
 
-    PublicApi(JavaClasses classes) {
-        this.classes = classes;
+    private static final String[] LIBRARIES = {
+        "dev.paysaga.saga..",
+        "dev.paysaga.testkit..",
+        "dev.paysaga.explorer..",
+        "dev.paysaga.wire..",
+        "dev.paysaga.events.."
+    };
+
+    private final List<JavaClass> types;
+
+    private PublicApi(JavaClasses classes) {
+        this.types = classes.that(resideInAnyPackage(LIBRARIES).or(FOR_ADAPTERS)).stream()
+                .filter(PublicApi::isUsable)
+                .toList();
     }
 
+    static PublicApi ofThisBuild() {
+        return new PublicApi(new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages(Stream.concat(
+                                Stream.of(LIBRARIES).map(name -> name.replace("..", "")),
+                                Stream.of("dev.paysaga.account", "dev.paysaga.statements"))
+                        .toList()));
+    }
+
+    static PublicApi of(List<Path> jars) {
+        return new PublicApi(new ClassFileImporter()
+                .withImportOption(location -> location.contains("/dev/paysaga/"))
+                .importLocations(
+                        jars.stream().map(jar -> Location.of(jar.toUri())).toList()));
+    }
+
+    Set<String> typeNames() {
+        return types.stream().map(JavaClass::getName).collect(Collectors.toSet());
+    }
+
+    /** A line for each type and each public or protected member, with all types that a compiled caller refers to. */
     SortedSet<String> lines() {
-        return classes.stream()
-                .filter(PublicApi::isUsable)
+        return types.stream()
                 .flatMap(type -> Stream.concat(
                         Stream.of(type.getName()),
                         type.getMembers().stream()
                                 .filter(member -> isUsable(member.getModifiers()))
                                 .map(PublicApi::line)))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** The methods that an implementation of one of these types must have. */
-    SortedSet<String> abstractMethods(Set<String> types) {
-        return classes.stream()
-                .filter(type -> types.contains(type.getName()))
-                .flatMap(type -> type.getMethods().stream())
-                .filter(method -> method.getModifiers().contains(JavaModifier.ABSTRACT))
-                .filter(method -> defaultOf(method).isEmpty())
-                .map(PublicApi::line)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Optional<Object> defaultOf(JavaMethod method) {
-        return method.getOwner().isAnnotation() ? method.getDefaultValue() : Optional.empty();
     }
 
     private static boolean isUsable(JavaClass type) {
