@@ -79,7 +79,7 @@
         <archunit.version>1.5.1</archunit.version>
         <japicmp.version>0.27.0</japicmp.version>
         <kubernetes-client.version>24.0.0</kubernetes-client.version>
-        <jqwik.version>1.10.1</jqwik.version>
+        <jqwik.version>1.9.3</jqwik.version>
         <jte.version>3.2.5</jte.version>
         <htmx.version>2.0.10</htmx.version>
         <uplot.version>1.6.30</uplot.version>
