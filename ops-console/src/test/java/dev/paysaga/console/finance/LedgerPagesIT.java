@@ -19,6 +19,7 @@ class LedgerPagesIT extends LedgerServer {
 
     private static final String WALLET = "/ledger/account?merchantId=acme&accountId=%3Da%2Fb%3D1";
     private static final String SUSPENSE = "/ledger/account?merchantId=%7E&accountId=SUSPENSE-EUR";
+    private static final String NOT_COVERED = "is not covered by an open work order";
 
     private PageClient browser;
 
@@ -48,7 +49,17 @@ class LedgerPagesIT extends LedgerServer {
         assertThat(browser.get("/ledger").body()).contains("SUSPENSE-EUR", "0.00 EUR</span>");
         assertThat(browser.get(SUSPENSE).body())
                 .contains("1 open work order with 1.00 EUR", "the payer's account is blocked")
-                .doesNotContain("is in no open work order");
+                .doesNotContain(NOT_COVERED);
+    }
+
+    @Test
+    void money_in_suspense_without_a_work_order_is_reported() throws Exception {
+        LEDGER.inSuspense = 350;
+        try {
+            assertThat(browser.get(SUSPENSE).body()).contains("2.50 EUR " + NOT_COVERED);
+        } finally {
+            LEDGER.inSuspense = StubLedger.WAITING_REFUND;
+        }
     }
 
     @Test

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Webhooks that did not arrive, as a browser without a script gets them. */
 class WebhookPagesIT extends LedgerServer {
 
+    private static final String DELIVERED = "<span class=\"state good\">Delivered</span>";
+
     private PageClient browser;
 
     @BeforeEach
@@ -84,6 +86,18 @@ class WebhookPagesIT extends LedgerServer {
                         "HTTP status 410",
                         "OrderRefunded",
                         "No endpoint")
-                .doesNotContain("was told");
+                .doesNotContain(DELIVERED);
+    }
+
+    @Test
+    void an_order_shows_that_a_webhook_was_delivered() throws Exception {
+        browser.signIn(TestTokens.operatorToken("ops:read"));
+        WEBHOOKS.delivered = true;
+        try {
+            assertThat(browser.get("/orders/" + StubLedger.ORDER).body())
+                    .containsSubsequence(ROOT + "/webhooks/" + StubWebhooks.FIRST, DELIVERED, "OrderRefunded");
+        } finally {
+            WEBHOOKS.delivered = false;
+        }
     }
 }
