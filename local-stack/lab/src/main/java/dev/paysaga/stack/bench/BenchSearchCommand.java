@@ -2,7 +2,6 @@ package dev.paysaga.stack.bench;
 
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.cli.Terminal;
-import dev.paysaga.stack.client.ConsoleClient;
 import dev.paysaga.stack.client.LedgerClient;
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.PaymentSystem;

@@ -1,6 +1,5 @@
 package dev.paysaga.stack.bench;
 
-import dev.paysaga.stack.client.ConsoleClient;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.Sql;
 import java.sql.Connection;
