@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 final class PublicNames {
 
-    private static final String JAVA = "**/src/main/java/dev/paysaga/**.java";
+    private static final String JAVA = "{**/src/main/java/dev/paysaga/**.java,examples/shop/src/main/**.java}";
     private static final String SERVER_SCRIPTS = "**/server/*.sh";
 
     /** Values that Paysaga's scripts pass to its own programs, and variables that only set a listed property. */
