@@ -1,11 +1,11 @@
 package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.standardwebhooks.Webhook;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.reconciliation.Comparison;
 import dev.paysaga.reconciliation.EventLog;
 import dev.paysaga.reconciliation.PublishedEvent;
@@ -16,6 +16,7 @@ import dev.paysaga.stack.processes.Await;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.TestTokens;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,260 +34,546 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.test.jdbc.JdbcTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The current services with the databases of each release: see the READMEs under {@code src/test/resources/data}. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ParameterizedClass
-@ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+/**
+ * The current services with the databases of each release: see the READMEs under {@code src/test/resources/data}. A release inherits the
+ * tests of the features that its data has, so none is skipped.
+ */
 @Tag("full")
-class ReleasedDataIT {
+final class ReleasedDataIT {
 
     /** After the retention of the topics, so that missing events are no difference. */
     private static final Instant LATER = Instant.parse("2027-02-01T00:00:00Z");
 
-    private final HttpClient http = HttpClient.newHttpClient();
-    private final Map<String, Arrival> webhooks = new ConcurrentHashMap<>();
-    private HttpServer receiver;
-    private ReleasedServices services;
+    private static final List<String> SERVICES = List.of("order", "inventory", "account", "notification");
 
-    @Parameter
-    String version;
+    /** The limit with which proposals and API keys were recorded. */
+    private static final Map<String, Object> APPROVAL_LIMIT = Map.of("saga.ops.approval-limits.EUR", "20.00");
 
     private record Arrival(String body, Headers headers) {}
 
-    @BeforeParameterizedClassInvocation(injectArguments = false)
-    void start_the_current_services_with_the_released_data(@TempDir Path folder) throws Exception {
-        startReceiver();
-        services = new ReleasedServices(
-                version, folder, "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
-        for (String name : List.of("order", "inventory", "account", "notification")) {
-            services.start(name, Map.of());
+    @Nested
+    final class Release010 extends WithOrders {
+        Release010() {
+            super("0.1.0");
         }
     }
 
-    @AfterParameterizedClassInvocation
-    void stop() {
-        services.close();
-        receiver.stop(0);
+    @Nested
+    final class Release020 extends WithWebhooks {
+        Release020() {
+            super("0.2.0");
+        }
     }
 
-    @AfterAll
-    void close() {
-        http.close();
+    @Nested
+    final class Release030 extends WithCardsAndStatements {
+        Release030() {
+            super("0.3.0");
+        }
+
+        @Override
+        List<String> provenSources() {
+            return List.of("bank PROVEN 23010", "stripe PROVEN 2074");
+        }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "order, orders, orders, order_id",
-        "inventory, reservations, reservations, order_id",
-        "account, payments, payments, order_id",
-        "order, refunds, refunds, refund_no",
-        "account, payment_refunds, refunds, refund_no"
-    })
-    void all_states_are_read_as_they_were_written(String service, String table, String section, String key)
-            throws Exception {
-        ReleasedDatabase.Table rows = services.released(service).table(table);
-        List<String> written = rows.rows().stream()
-                .map(row -> row.get(rows.columns().indexOf("order_id")) + " "
-                        + row.get(rows.columns().indexOf(key)) + " "
-                        + row.get(rows.columns().indexOf("state")))
-                .toList();
+    @Nested
+    final class Release040 extends WithDebitsAndApprovals {
+        Release040() {
+            super("0.4.0");
+        }
 
-        JsonNode statement = json(get(service, "/v1/statement?sections=" + section, operator()));
-
-        String member = key.equals("order_id") ? "orderId" : "refundNo";
-        assertThat(statement.path(section).valueStream())
-                .map(row -> row.path("orderId").asString() + " "
-                        + row.path(member).asString() + " " + row.path("state").asInt())
-                .containsExactlyInAnyOrderElementsOf(written)
-                .isNotEmpty();
+        @Override
+        List<String> provenSources() {
+            return List.of("bank PROVEN 19010", "stripe PROVEN -832");
+        }
     }
 
-    @Test
-    void reconciliation_finds_no_difference() {
-        Map<String, URI> addresses = services.running().keySet().stream()
-                .collect(Collectors.toMap(name -> name, name -> services.address(name, "/")));
-        var statements = new Statements(addresses, ReleasedDataIT::operator);
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    abstract static class WithOrders {
 
-        Report report = new Comparison(statements, new EmptyEventLog(), Clock.fixed(LATER, ZoneOffset.UTC))
-                .run(List.of(Window.ALL));
+        final String version;
+        final HttpClient http = HttpClient.newHttpClient();
+        final Map<String, Arrival> webhooks = new ConcurrentHashMap<>();
+        ReleasedServices services;
+        private HttpServer receiver;
 
-        assertThat(report.differences())
-                .as("apart from the provider, which this test does not run")
-                .allMatch(difference -> difference.rule().equals("provider-changes-stale"));
-        assertThat(report.counts())
-                .containsEntry("orders", (long) rows("order", "orders"))
-                .containsEntry("transfers", (long) rows("account", "transfers"));
-    }
+        WithOrders(String version) {
+            this.version = version;
+        }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "CREATED",
-                "STOCK_RESERVED",
-                "CONFIRMED",
-                "PAID",
-                "CANCELING",
-                "CANCELED",
-                "REFUNDING",
-                "PARTIALLY_REFUNDED",
-                "REFUNDED"
-            })
-    void a_merchant_can_read_an_order_in_each_state_with_its_history(String status) throws Exception {
-        String token = TestTokens.token("acme", "orders:read");
+        @BeforeAll
+        void start_the_current_services_with_the_released_data(@TempDir Path folder) throws Exception {
+            startReceiver();
+            services = new ReleasedServices(
+                    version, folder, "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
+            for (String name : SERVICES) {
+                services.start(name, APPROVAL_LIMIT);
+            }
+        }
 
-        JsonNode orders =
-                json(get("order", "/v1/orders?status=" + status, token)).path("orders");
-        String id = orders.path(0).path("orderId").asString();
-        JsonNode history =
-                json(get("order", "/v1/orders/" + id + "/history", token)).path("history");
+        @AfterAll
+        void stop() {
+            services.close();
+            receiver.stop(0);
+            http.close();
+        }
 
-        assertThat(history.path(0).path("to").asString()).isEqualTo("CREATED");
-        assertThat(history.path(0).path("actor").isNull())
-                .as("the actor, which release 0.1.0 did not record")
-                .isEqualTo(version.equals("0.1.0"));
-    }
+        @ParameterizedTest
+        @CsvSource({
+            "order, orders, orders, order_id",
+            "inventory, reservations, reservations, order_id",
+            "account, payments, payments, order_id",
+            "order, refunds, refunds, refund_no",
+            "account, payment_refunds, refunds, refund_no"
+        })
+        void all_states_are_read_as_they_were_written(String service, String table, String section, String key)
+                throws Exception {
+            ReleasedDatabase.Table rows = services.released(service).table(table);
+            List<String> written = rows.rows().stream()
+                    .map(row -> row.get(rows.columns().indexOf("order_id")) + " "
+                            + row.get(rows.columns().indexOf(key)) + " "
+                            + row.get(rows.columns().indexOf("state")))
+                    .toList();
 
-    @Test
-    void a_request_that_was_answered_before_the_update_gets_the_same_answer() throws Exception {
-        String key = services.jdbc("order")
-                .queryForObject(
-                        "select key from idempotency_keys where convert_from(body, 'UTF8') like '%\"acme-01\"%' limit 1",
-                        String.class);
-        HttpRequest request = HttpRequest.newBuilder(services.address("order", "/v1/orders"))
-                .header("Authorization", "Bearer " + TestTokens.token("acme", "orders:write"))
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", key)
-                .POST(BodyPublishers.ofString("""
+            JsonNode statement = json(get(service, "/v1/statement?sections=" + section, operator()));
+
+            String member = key.equals("order_id") ? "orderId" : "refundNo";
+            assertThat(statement.path(section).valueStream())
+                    .map(row -> row.path("orderId").asString() + " "
+                            + row.path(member).asString() + " "
+                            + row.path("state").asInt())
+                    .containsExactlyInAnyOrderElementsOf(written)
+                    .isNotEmpty();
+        }
+
+        @Test
+        void reconciliation_finds_no_difference() {
+            Map<String, URI> addresses =
+                    SERVICES.stream().collect(Collectors.toMap(name -> name, name -> services.address(name, "/")));
+            var statements = new Statements(addresses, ReleasedDataIT::operator);
+
+            Report report = new Comparison(statements, new EmptyEventLog(), Clock.fixed(LATER, ZoneOffset.UTC))
+                    .run(List.of(Window.ALL));
+
+            assertThat(report.differences())
+                    .as("apart from the age of the data: this test runs no provider and imports no new statement")
+                    .allMatch(difference -> List.of("provider-changes-stale", "statement-missing")
+                            .contains(difference.rule()));
+            assertThat(report.counts())
+                    .containsEntry("orders", (long) rows("order", "orders"))
+                    .containsEntry("transfers", (long) rows("account", "transfers"));
+        }
+
+        @ParameterizedTest
+        @ValueSource(
+                strings = {
+                    "CREATED",
+                    "STOCK_RESERVED",
+                    "CONFIRMED",
+                    "PAID",
+                    "CANCELING",
+                    "CANCELED",
+                    "REFUNDING",
+                    "PARTIALLY_REFUNDED",
+                    "REFUNDED"
+                })
+        void a_merchant_can_read_an_order_in_each_state_with_its_history(String status) throws Exception {
+            String token = TestTokens.token("acme", "orders:read");
+
+            JsonNode orders =
+                    json(get("order", "/v1/orders?status=" + status, token)).path("orders");
+            String id = orders.path(0).path("orderId").asString();
+            JsonNode history =
+                    json(get("order", "/v1/orders/" + id + "/history", token)).path("history");
+
+            assertThat(history.path(0).path("to").asString()).isEqualTo("CREATED");
+            assertThat(history.path(0).path("actor").isNull())
+                    .as("the actor, which release 0.1.0 did not record")
+                    .isEqualTo(version.equals("0.1.0"));
+        }
+
+        @Test
+        void a_request_that_was_answered_before_the_update_gets_the_same_answer() throws Exception {
+            String key = services.jdbc("order")
+                    .queryForObject(
+                            "select key from idempotency_keys where convert_from(body, 'UTF8') like '%\"acme-01\"%' limit 1",
+                            String.class);
+            HttpRequest request = HttpRequest.newBuilder(services.address("order", "/v1/orders"))
+                    .header("Authorization", "Bearer " + TestTokens.token("acme", "orders:write"))
+                    .header("Content-Type", "application/json")
+                    .header("Idempotency-Key", key)
+                    .POST(BodyPublishers.ofString("""
                         {"outTradeNo": "acme-01", "payerAccountId": "wallet-1", "currency": "EUR",
                          "lines": [{"sku": "tea", "quantity": 1, "unitPrice": 300}]}
                         """))
-                .build();
+                    .build();
 
-        HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+            HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
 
-        assertThat(answer.statusCode()).isEqualTo(202);
-        assertThat(answer.headers().firstValue("Idempotency-Replayed")).contains("true");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"order", "inventory", "account"})
-    void parked_events_and_work_orders_are_listed(String service) throws Exception {
-        assertThat(json(get(service, "/v1/parked-events", operator())).path("parkedEvents"))
-                .isNotEmpty()
-                .hasSize(rows(service, "parked_events"));
-        // Services add work orders of their own, because the recorded reservations and holds are overdue.
-        assertThat(json(get(service, "/v1/work-orders", operator()))
-                        .path("workOrders")
-                        .findValuesAsString("id"))
-                .containsAll(services.released(service).table("work_orders").column("id"));
-    }
-
-    @Test
-    void pending_webhooks_are_delivered_and_signed_with_the_stored_secret() throws Exception {
-        assumeTrue(services.released("notification").has("webhook_endpoints"), "this release had no webhooks");
-        ReleasedDatabase.Table deliveries = services.released("notification").table("webhook_deliveries");
-        List<String> pending = deliveries.rows().stream()
-                .filter(row -> row.get(deliveries.columns().indexOf("status")).equals("PENDING"))
-                .map(row -> row.get(deliveries.columns().indexOf("notification_id")))
-                .toList();
-        String token = TestTokens.token("acme", "notifications:write");
-        String secret = json(get("notification", "/v1/webhook-endpoints/failing/secrets", token))
-                .findValue("secret")
-                .asString();
-
-        Await.until("the pending webhooks arrive", 120, () -> webhooks.keySet().containsAll(pending));
-
-        var verifier = new Webhook(secret);
-        assertThat(webhooks.values())
-                .isNotEmpty()
-                .hasSameSizeAs(pending)
-                .allSatisfy(webhook -> verifier.verify(webhook.body(), webhook.headers()));
-    }
-
-    @Test
-    void card_payments_are_read_with_their_provider_ids_and_disputes() throws Exception {
-        assumeTrue(services.released("account").has("card_payments"), "this release had no cards");
-        String token = TestTokens.token("acme", "accounts:read", "orders:read");
-        ReleasedDatabase.Table cards = services.released("account").table("card_payments");
-
-        for (var card : cards.map("order_id", "disputed").entrySet()) {
-            JsonNode payment = json(get("account", "/v1/payments/" + card.getKey(), token));
-
-            assertThat(payment.toString()).contains("cs_");
-            assertThat(payment.findValue("disputes").isEmpty())
-                    .isEqualTo(card.getValue().equals("f"));
+            assertThat(answer.statusCode()).isEqualTo(202);
+            assertThat(answer.headers().firstValue("Idempotency-Replayed")).contains("true");
         }
-        assertThat(cards.column("disputed")).contains("t", "f");
+
+        @ParameterizedTest
+        @ValueSource(strings = {"order", "inventory", "account"})
+        void parked_events_and_work_orders_are_listed(String service) throws Exception {
+            assertThat(json(get(service, "/v1/parked-events", operator())).path("parkedEvents"))
+                    .isNotEmpty()
+                    .hasSize(rows(service, "parked_events"));
+            // Services add work orders of their own, because the recorded reservations and holds are overdue.
+            assertThat(json(get(service, "/v1/work-orders?limit=200", operator()))
+                            .path("workOrders")
+                            .findValuesAsString("id"))
+                    .containsAll(services.released(service).table("work_orders").column("id"));
+        }
+
+        /** Needs no running console, which would make every release slower. */
+        @Test
+        void the_database_of_the_console_can_be_migrated() throws Exception {
+            PostgresDatabase database = services.restore("console");
+
+            Flyway flyway = Flyway.configure()
+                    .dataSource(database.dataSource())
+                    .locations("filesystem:" + ReleasedServices.migrations("console"), "classpath:db/saga")
+                    .placeholders(Map.of("relay_role", database.relayUsername()))
+                    .outOfOrder(true)
+                    .load();
+
+            flyway.migrate();
+            assertThat(flyway.info().pending()).isEmpty();
+            assertThat(checksums(flyway))
+                    .containsAllEntriesOf(services.released("console").migrations());
+        }
+
+        @Test
+        void no_released_migration_has_changed() {
+            services.running()
+                    .forEach((name, context) -> assertThat(checksums(context.getBean(Flyway.class)))
+                            .as(name)
+                            .containsAllEntriesOf(services.released(name).migrations()));
+        }
+
+        int rows(String service, String table) {
+            return services.released(service).table(table).rows().size();
+        }
+
+        private void startReceiver() throws IOException {
+            receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+            receiver.createContext("/", request -> {
+                String body = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                webhooks.put(
+                        request.getRequestHeaders().getFirst("webhook-id"),
+                        new Arrival(body, request.getRequestHeaders()));
+                request.sendResponseHeaders(204, -1);
+                request.close();
+            });
+            receiver.start();
+        }
+
+        HttpResponse<String> get(String service, String path, String token) throws Exception {
+            HttpRequest request = HttpRequest.newBuilder(services.address(service, path))
+                    .header("Authorization", "Bearer " + token)
+                    .build();
+            return http.send(request, BodyHandlers.ofString());
+        }
     }
 
-    @Test
-    void imported_statements_stay_proven_and_their_lines_are_known() throws Exception {
-        assumeTrue(services.released("account").has("statement_lines"), "this release had no statements");
-        // Other bytes, so that the lines are compared and not only the file's hash.
-        String file = Files.readString(ReleasedServices.DATA.resolve(version).resolve("bank.sta"))
-                .replace(":20:1", ":20:2");
-        HttpRequest request = HttpRequest.newBuilder(services.address("account", "/v1/statement-sources/bank/imports"))
-                .header("Authorization", "Bearer " + operator())
-                .header("Content-Type", "application/octet-stream")
-                .header("Idempotency-Key", "import-again")
-                .POST(BodyPublishers.ofString(file))
-                .build();
+    abstract static class WithWebhooks extends WithOrders {
 
-        JsonNode imported = json(http.send(request, BodyHandlers.ofString()));
+        WithWebhooks(String version) {
+            super(version);
+        }
 
-        assertThat(imported.path("newLines").asInt()).isZero();
-        assertThat(imported.path("knownLines").asInt()).isEqualTo(5);
-        assertThat(json(get("account", "/v1/ledger/proof-of-cash", operator()))
-                        .path("sources")
-                        .valueStream())
-                .map(source -> source.path("source").asString() + " "
-                        + source.path("status").asString() + " " + source.path("ledger"))
-                .contains("bank PROVEN 23010", "stripe PROVEN 2074");
+        @Test
+        void pending_webhooks_are_delivered_and_signed_with_the_stored_secret() throws Exception {
+            ReleasedDatabase.Table deliveries =
+                    services.released("notification").table("webhook_deliveries");
+            List<String> pending = deliveries.rows().stream()
+                    .filter(row ->
+                            row.get(deliveries.columns().indexOf("status")).equals("PENDING"))
+                    .map(row -> row.get(deliveries.columns().indexOf("notification_id")))
+                    .toList();
+            String token = TestTokens.token("acme", "notifications:write");
+            String secret = json(get("notification", "/v1/webhook-endpoints/failing/secrets", token))
+                    .findValue("secret")
+                    .asString();
+
+            Await.until(
+                    "the pending webhooks arrive", 120, () -> webhooks.keySet().containsAll(pending));
+
+            var verifier = new Webhook(secret);
+            assertThat(webhooks.values())
+                    .isNotEmpty()
+                    .hasSameSizeAs(pending)
+                    .allSatisfy(webhook -> verifier.verify(webhook.body(), webhook.headers()));
+        }
     }
 
-    /** Only the migrations are tested: the console itself is not on the class path of this module. */
-    @Test
-    void the_database_of_the_console_can_be_migrated() throws Exception {
-        PostgresDatabase database = services.restore("console");
+    abstract static class WithCardsAndStatements extends WithWebhooks {
 
-        Flyway flyway = Flyway.configure()
-                .dataSource(database.dataSource())
-                .locations("filesystem:" + ReleasedServices.migrations("console"), "classpath:db/saga")
-                .placeholders(Map.of("relay_role", database.relayUsername()))
-                .outOfOrder(true)
-                .load();
+        WithCardsAndStatements(String version) {
+            super(version);
+        }
 
-        flyway.migrate();
-        assertThat(flyway.info().pending()).isEmpty();
-        assertThat(checksums(flyway))
-                .containsAllEntriesOf(services.released("console").migrations());
+        /** The name, status and ledger balance of each source in the proof of cash. */
+        abstract List<String> provenSources();
+
+        @Test
+        void card_payments_are_read_with_their_provider_ids_and_disputes() throws Exception {
+            String token = TestTokens.token("acme", "accounts:read", "orders:read");
+            ReleasedDatabase.Table cards = services.released("account").table("card_payments");
+
+            for (var card : cards.map("order_id", "card").entrySet()) {
+                JsonNode payment = json(get("account", "/v1/payments/" + card.getKey(), token));
+
+                assertThat(payment.toString()).contains("cs_");
+                JsonNode recorded = JsonMapper.shared().readTree(card.getValue());
+                assertThat(payment.findValue("disputes")).hasSameSizeAs(recorded.path("disputes"));
+            }
+            assertThat(cards.column("disputed")).contains("t", "f");
+        }
+
+        @Test
+        void imported_statements_stay_proven_and_their_lines_are_known() throws Exception {
+            // Other bytes, so that the lines are compared and not only the file's hash.
+            String file = Files.readString(
+                            ReleasedServices.DATA.resolve(version).resolve("bank.sta"))
+                    .replace(":20:1", ":20:2");
+            HttpRequest request = HttpRequest.newBuilder(
+                            services.address("account", "/v1/statement-sources/bank/imports"))
+                    .header("Authorization", "Bearer " + operator())
+                    .header("Content-Type", "application/octet-stream")
+                    .header("Idempotency-Key", "import-again")
+                    .POST(BodyPublishers.ofString(file))
+                    .build();
+
+            JsonNode imported = json(http.send(request, BodyHandlers.ofString()));
+
+            assertThat(imported.path("newLines").asInt()).isZero();
+            assertThat(imported.path("knownLines").asInt()).isEqualTo(5);
+            assertThat(json(get("account", "/v1/ledger/proof-of-cash", operator()))
+                            .path("sources")
+                            .valueStream())
+                    .map(source -> source.path("source").asString() + " "
+                            + source.path("status").asString() + " " + source.path("ledger"))
+                    .containsAll(provenSources());
+        }
     }
 
-    @Test
-    void no_released_migration_has_changed() {
-        services.running()
-                .forEach((name, context) -> assertThat(checksums(context.getBean(Flyway.class)))
-                        .as(name)
-                        .containsAllEntriesOf(services.released(name).migrations()));
+    abstract static class WithDebitsAndApprovals extends WithCardsAndStatements {
+
+        WithDebitsAndApprovals(String version) {
+            super(version);
+        }
+
+        @BeforeAll
+        void start_the_console() throws Exception {
+            var settings = new HashMap<String, Object>();
+            SERVICES.forEach(name -> settings.put(
+                    "paysaga.reconciliation.services." + name,
+                    services.address(name, "/").toString()));
+            settings.put(
+                    "paysaga.reconciliation.signing-key",
+                    TestTokens.signingKey().toString());
+            // A reconciliation would close the recorded work order, because its difference no longer exists.
+            settings.put("paysaga.reconciliation.every", "36500d");
+            services.start("console", settings);
+        }
+
+        @ParameterizedTest
+        @CsvSource({
+            "debit-processing, PROCESSING, PROCESSING",
+            "debit-canceled, CANCELING, PROCESSING",
+            "debit-refund-waits, CANCELING, REFUNDING",
+            "debit-failed, CANCELED, FAILED",
+            "debit-returned, PAID, CAPTURED"
+        })
+        void a_debit_keeps_the_state_of_its_order_and_its_payment(
+                String number, String orderStatus, String paymentStatus) throws Exception {
+            String token = TestTokens.token("acme", "accounts:read", "orders:read");
+
+            JsonNode order = json(get("order", "/v1/orders/" + orderId(number), token));
+            JsonNode payment = json(get("account", "/v1/payments/" + orderId(number), token));
+
+            assertThat(order.path("status").asString()).isEqualTo(orderStatus);
+            assertThat(payment.path("status").asString()).isEqualTo(paymentStatus);
+            assertThat(payment.findValue("payer").path("method").asString()).isEqualTo("sepa_debit");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"shop, 200", "revoked, 401", "waiting, 401"})
+        void an_api_key_authenticates_unless_it_is_revoked_or_awaits_approval(String name, int status)
+                throws Exception {
+            var keys = new Properties();
+            keys.load(new StringReader(
+                    Files.readString(ReleasedServices.DATA.resolve(version).resolve("api-keys.properties"))));
+            String key = keys.getProperty(name);
+            assertThat(services.released("order").table("api_keys").map("name", "last_four"))
+                    .containsEntry(name, key.substring(key.length() - 4));
+
+            assertThat(get("order", "/v1/orders/" + orderId("acme-01"), key).statusCode())
+                    .isEqualTo(status);
+        }
+
+        @Test
+        void operators_keep_their_roles_and_a_removed_one_stays_removed() throws Exception {
+            JsonNode operators = json(get("console", "/v1/operators", TestTokens.operatorToken("ops", "ops:admin")))
+                    .path("operators");
+
+            assertThat(operators.valueStream())
+                    .map(operator -> operator.path("name").asString() + " "
+                            + operator.path("role").asString())
+                    .containsExactlyInAnyOrder("alice operator", "bob approver", "carol read-only");
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            account   | REFUND_SUSPENDED          | RETRY PAY_OUT RETURN
+            account   | CAPTURE_SUSPENDED         | RETRY PAY_OUT
+            account   | HOLD_UNDECIDED            | RESEND
+            account   | REFUND_UNKNOWN            | RETURN
+            account   | PROVIDER_MISMATCH         | WRITE_OFF RETURN
+            account   | REPAID_TWICE              | WRITE_OFF
+            account   | PAYMENT_LOST              | WRITE_OFF
+            account   | DIFFERENCE_SUSPENDED      | RETURN PAY_OUT
+            account   | DIFFERENCE_NOT_POSTED     | POST_TO_SUSPENSE WRITE_OFF
+            account   | LINE_SUSPENDED            | PAY_OUT
+            account   | DEPOSIT_PROPOSED          | WRITE_OFF
+            account   | MATCH_PROPOSED            | WRITE_OFF
+            account   | OPENING_BALANCE_PROPOSED  | WRITE_OFF
+            account   | REVERSAL_PROPOSED         | WRITE_OFF
+            account   | PROVIDER_ACCOUNT_PROPOSED | WRITE_OFF
+            account   | UNRELATED_TEXTS_PROPOSED  | WRITE_OFF
+            order     | SAGA_STUCK                | RESEND WRITE_OFF
+            order     | ORDER_CHANGE_PROPOSED     | WRITE_OFF
+            inventory | RESERVATION_UNDECIDED     | WRITE_OFF
+            console   | RECONCILIATION_DIFFERENCE | POST_TO_SUSPENSE WRITE_OFF
+            """)
+        void open_work_orders_are_listed_with_their_amounts_and_keep_their_actions(
+                String service, String kind, String actions) throws Exception {
+            ReleasedDatabase.Table recorded = services.released(service)
+                    .table("work_orders")
+                    .where("kind", kind)
+                    .where("status", "OPEN");
+
+            Map<String, String> listed = openWorkOrders(service, kind)
+                    .collect(Collectors.toMap(
+                            workOrder -> workOrder.path("id").asString(),
+                            workOrder -> workOrder.hasNonNull("amount")
+                                    ? workOrder.path("amount").asString()
+                                    : ReleasedDatabase.NULL));
+
+            assertThat(recorded.rows()).isNotEmpty();
+            assertThat(listed).containsAllEntriesOf(recorded.map("id", "amount"));
+            // The console and the command line offer the actions of the kind.
+            assertThat(WorkOrderKind.valueOf(kind).actions()).map(Enum::name).contains(actions.split(" "));
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"order", "account"})
+        void waiting_proposals_are_listed_and_are_not_void(String service) throws Exception {
+            List<String> waiting = services.released(service)
+                    .table("proposals")
+                    .where("status", "PENDING")
+                    .column("id");
+
+            JsonNode workOrders = json(get(service, "/v1/work-orders?status=OPEN&limit=200", operator()));
+
+            assertThat(workOrders.findValues("proposal"))
+                    .filteredOn(proposal -> proposal.path("status").asString("").equals("PENDING")
+                            && !proposal.hasNonNull("voidReason"))
+                    .map(proposal -> proposal.path("id").asString())
+                    .containsExactlyInAnyOrderElementsOf(waiting)
+                    .isNotEmpty();
+        }
+
+        /** Runs last, because the other tests compare the databases with the recorded rows. */
+        @Order(Integer.MAX_VALUE)
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            order   | ORDER_CHANGE_PROPOSED     | refunds           | 1
+            account | DEPOSIT_PROPOSED          | deposits          | 1
+            account | DIFFERENCE_NOT_POSTED     | transfers         | 1
+            account | LINE_SUSPENDED            | transfers         | 1
+            account | MATCH_PROPOSED            | manual_matches    | 1
+            account | UNRELATED_TEXTS_PROPOSED  | statement_sources | 0
+            account | PROVIDER_ACCOUNT_PROPOSED | provider_accounts | 0
+            account | REVERSAL_PROPOSED         | reversed_lines    | 5
+            account | OPENING_BALANCE_PROPOSED  | statement_sources | 0
+            """)
+        void a_second_operator_can_approve_the_waiting_proposals(String service, String kind, String table, int newRows)
+                throws Exception {
+            List<JsonNode> waiting = openWorkOrders(service, kind)
+                    .filter(workOrder -> workOrder.hasNonNull("proposal"))
+                    .toList();
+            int before = count(service, table);
+
+            assertThat(waiting).isNotEmpty();
+            for (JsonNode workOrder : waiting) {
+                JsonNode approved = approve(service, workOrder);
+
+                assertThat(approved.path("status").asString()).isEqualTo("RESOLVED");
+                assertThat(approved.path("proposal").path("status").asString()).isEqualTo("APPROVED");
+                assertThat(approved.path("proposal").path("proposer").asString())
+                        .isEqualTo("alice");
+            }
+            assertThat(count(service, table)).isEqualTo(before + newRows);
+        }
+
+        private JsonNode approve(String service, JsonNode workOrder) throws Exception {
+            String path = "/v1/work-orders/" + workOrder.path("id").asString() + "/approval";
+            HttpRequest request = HttpRequest.newBuilder(services.address(service, path))
+                    .header("Authorization", "Bearer " + operator())
+                    .header("Content-Type", "application/json")
+                    .header("Idempotency-Key", UUID.randomUUID().toString())
+                    .POST(BodyPublishers.ofString(
+                            "{\"proposalId\": " + workOrder.path("proposal").path("id") + "}"))
+                    .build();
+            return json(http.send(request, BodyHandlers.ofString()));
+        }
+
+        private Stream<JsonNode> openWorkOrders(String service, String kind) throws Exception {
+            return json(get(service, "/v1/work-orders?status=OPEN&kind=" + kind, operator()))
+                    .path("workOrders")
+                    .valueStream();
+        }
+
+        private int count(String service, String table) {
+            return JdbcTestUtils.countRowsInTable(services.jdbc(service), table);
+        }
+
+        private String orderId(String number) {
+            return services.released("order")
+                    .table("orders")
+                    .map("out_trade_no", "order_id")
+                    .get(number);
+        }
     }
 
     private static Map<String, String> checksums(Flyway flyway) {
@@ -297,32 +584,8 @@ class ReleasedDataIT {
         return applied;
     }
 
-    private int rows(String service, String table) {
-        return services.released(service).table(table).rows().size();
-    }
-
-    private void startReceiver() throws IOException {
-        webhooks.clear();
-        receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        receiver.createContext("/", request -> {
-            String body = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            webhooks.put(
-                    request.getRequestHeaders().getFirst("webhook-id"), new Arrival(body, request.getRequestHeaders()));
-            request.sendResponseHeaders(204, -1);
-            request.close();
-        });
-        receiver.start();
-    }
-
     private static String operator() {
         return TestTokens.operatorToken("ops");
-    }
-
-    private HttpResponse<String> get(String service, String path, String token) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(services.address(service, path))
-                .header("Authorization", "Bearer " + token)
-                .build();
-        return http.send(request, BodyHandlers.ofString());
     }
 
     private static JsonNode json(HttpResponse<String> answer) {

@@ -23,6 +23,9 @@ import org.postgresql.PGConnection;
  */
 record ReleasedDatabase(List<Table> tables) {
 
+    /** How COPY writes a null. */
+    static final String NULL = "\\N";
+
     private static final String HISTORY = "flyway_schema_history";
 
     /** Transaction ids are valid only in the server that created them, so the new server assigns its own. */
@@ -46,6 +49,15 @@ record ReleasedDatabase(List<Table> tables) {
             List<String> values = column(value);
             List<String> keys = column(key);
             return IntStream.range(0, keys.size()).boxed().collect(Collectors.toMap(keys::get, values::get));
+        }
+
+        /** The rows that have this value in a column. */
+        Table where(String column, String value) {
+            int index = columns.indexOf(column);
+            return new Table(
+                    name,
+                    columns,
+                    rows.stream().filter(row -> row.get(index).equals(value)).toList());
         }
 
         private Table without(String column) {
@@ -139,11 +151,12 @@ record ReleasedDatabase(List<Table> tables) {
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
                 .copyIn("copy " + table.name() + " (" + columns + ") from stdin", new StringReader(rows));
-        if (table.columns().contains("seq")) {
+        String identity = table.name().equals("allowance_uses") ? "id" : "seq";
+        if (table.columns().contains(identity)) {
             try (var statement = connection.createStatement()) {
                 statement.execute(
-                        "select setval(pg_get_serial_sequence('%1$s', 'seq'), coalesce(max(seq), 0) + 1) from %1$s"
-                                .formatted(table.name()));
+                        "select setval(pg_get_serial_sequence('%1$s', '%2$s'), coalesce(max(%2$s), 0) + 1) from %1$s"
+                                .formatted(table.name(), identity));
             }
         }
     }

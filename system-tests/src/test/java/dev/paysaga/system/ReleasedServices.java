@@ -1,6 +1,7 @@
 package dev.paysaga.system;
 
 import dev.paysaga.account.AccountApplication;
+import dev.paysaga.console.ConsoleApplication;
 import dev.paysaga.inventory.InventoryApplication;
 import dev.paysaga.notification.NotificationApplication;
 import dev.paysaga.order.OrderApplication;
@@ -35,7 +36,8 @@ final class ReleasedServices implements AutoCloseable {
             "order", OrderApplication.class,
             "inventory", InventoryApplication.class,
             "account", AccountApplication.class,
-            "notification", NotificationApplication.class);
+            "notification", NotificationApplication.class,
+            "console", ConsoleApplication.class);
 
     private final Map<String, ConfigurableApplicationContext> running = new HashMap<>();
     private final Map<String, ReleasedDatabase> released = new HashMap<>();
@@ -99,7 +101,7 @@ final class ReleasedServices implements AutoCloseable {
         PostgresDatabase database = PostgresServer.shared().createDatabase(name);
         rows.restore(
                 database,
-                Files.createDirectory(folder.resolve(name)),
+                Files.createTempDirectory(folder, name),
                 migrations(name),
                 Repository.ROOT.resolve("saga-starter/core/src/main/resources/db/saga"),
                 Repository.ROOT.resolve("saga-starter/messaging/src/main/resources/db/saga"),
