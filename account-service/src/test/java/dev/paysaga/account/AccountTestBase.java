@@ -74,6 +74,7 @@ import tools.jackson.databind.JsonNode;
             "account.rollup=1d",
             "account.settlement.poll=1d",
             "account.settlement.grace=0s",
+            "account.settlement.pause-factor=0",
             "account.stripe.timeout=2m",
             "account.cards.first-retry=50ms",
             "account.cards.longest-retry=200ms",

@@ -5,13 +5,16 @@ import java.util.concurrent.TimeUnit;
 /** Interleaves one thread's bulk work with pauses, so that payments keep most of the CPU and disk. Work counts from its creation. */
 public final class BackgroundPace {
 
-    /** A pause is so many times as long as the work before it. */
-    private static final int PAUSE_FACTOR = 2;
-
     private static final long SHORTEST_WORK = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
 
+    private final int pauseFactor;
     private long resumed = System.nanoTime();
+
+    /** @param pauseFactor a pause is so many times as long as the work before it */
+    public BackgroundPace(int pauseFactor) {
+        this.pauseFactor = pauseFactor;
+    }
 
     /** Call it between steps, as often as is convenient. An interrupt ends the pause and stays set. */
     public void pause() {
@@ -26,7 +29,7 @@ public final class BackgroundPace {
         }
     }
 
-    static long pauseAfter(long workedNanos) {
-        return workedNanos < SHORTEST_WORK ? 0 : Math.min(PAUSE_FACTOR * workedNanos, LONGEST_PAUSE);
+    long pauseAfter(long workedNanos) {
+        return workedNanos < SHORTEST_WORK ? 0 : Math.min(pauseFactor * workedNanos, LONGEST_PAUSE);
     }
 }

@@ -129,7 +129,7 @@ public final class LineMatching {
     }
 
     private <T> T paced(Function<Instant, T> work) {
-        var pace = new BackgroundPace();
+        var pace = new BackgroundPace(properties.pauseFactor());
         T result = Objects.requireNonNull(transaction.execute(status -> work.apply(matches.lock())));
         pace.pause();
         return result;

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackgroundPaceTest {
 
     @ParameterizedTest
-    @CsvSource({"0, 0", "4, 0", "5, 10", "200, 400", "60000, 1000"})
-    void a_pause_follows_the_work_before_it(long workedMillis, long pauseMillis) {
-        assertThat(BackgroundPace.pauseAfter(MILLISECONDS.toNanos(workedMillis)))
+    @CsvSource({"2, 0, 0", "2, 4, 0", "2, 5, 10", "2, 200, 400", "2, 60000, 1000", "0, 200, 0"})
+    void a_pause_follows_the_work_before_it(int factor, long workedMillis, long pauseMillis) {
+        assertThat(new BackgroundPace(factor).pauseAfter(MILLISECONDS.toNanos(workedMillis)))
                 .isEqualTo(MILLISECONDS.toNanos(pauseMillis));
     }
 }

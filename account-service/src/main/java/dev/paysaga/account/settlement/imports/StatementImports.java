@@ -3,6 +3,7 @@ package dev.paysaga.account.settlement.imports;
 import dev.paysaga.account.settlement.BackgroundPace;
 import dev.paysaga.account.settlement.ImportStore;
 import dev.paysaga.account.settlement.Refusals;
+import dev.paysaga.account.settlement.SettlementProperties;
 import dev.paysaga.account.settlement.SourceService;
 import dev.paysaga.account.settlement.SourceStore;
 import dev.paysaga.account.settlement.domain.ImportResult;
@@ -42,12 +43,19 @@ final class StatementImports {
     private final SourceService sources;
     private final SourceStore clock;
     private final ImportStore store;
+    private final SettlementProperties properties;
     private final TransactionOperations transaction;
 
-    StatementImports(SourceService sources, SourceStore clock, ImportStore store, TransactionOperations transaction) {
+    StatementImports(
+            SourceService sources,
+            SourceStore clock,
+            ImportStore store,
+            SettlementProperties properties,
+            TransactionOperations transaction) {
         this.sources = sources;
         this.clock = clock;
         this.store = store;
+        this.properties = properties;
         this.transaction = transaction;
     }
 
@@ -95,7 +103,7 @@ final class StatementImports {
         CsvMapping mapping = source.mapping() instanceof String json
                 ? CsvMapping.parse(json.getBytes(StandardCharsets.UTF_8))
                 : null;
-        var pace = new BackgroundPace();
+        var pace = new BackgroundPace(properties.pauseFactor());
         var files = new StatementFiles(mapping, source.zone(), pace::pause);
         try {
             upload.readInto(files);

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,8 +54,15 @@ class LedgerTest {
     private final Map<UUID, AccountWorkOrder> workOrders = new HashMap<>();
     private int deposits;
 
+    @Tag("nightly")
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {4, 5, 6, 7, 8})
+    void further_seeds_keep_the_balances_too(long seed) {
+        every_balance_is_the_sum_of_its_transfers(seed);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
     void every_balance_is_the_sum_of_its_transfers(long seed) {
         var random = new Random(seed);
         for (String wallet : WALLETS) {
