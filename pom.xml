@@ -9,6 +9,7 @@
     <name>Paysaga</name>
     <description>A choreographed payment saga: outbox, relay, idempotent reactions, an exact ledger, and proof.</description>
 
+    <!-- Maven starts modules in this order once their dependencies are built, so those with the longest tests come first. -->
     <modules>
         <module>shared-events/registry-client</module>
         <module>shared-events/wire</module>
@@ -19,7 +20,17 @@
         <module>saga-starter/tracing</module>
         <module>saga-starter</module>
         <module>saga-starter/testkit</module>
+        <module>account-service/statements</module>
+        <module>local-stack/sandbox</module>
+        <module>ops-console/reconciliation</module>
+        <module>account-service</module>
+        <module>ops-console</module>
         <module>saga-starter/tests</module>
+        <module>order-service</module>
+        <module>notification-service</module>
+        <module>inventory-service</module>
+        <module>simulation/explorer</module>
+        <module>simulation</module>
         <module>saga-starter/bom</module>
         <module>saga-starter/archetype</module>
         <module>saga-starter/compatibility/boot-4.0</module>
@@ -30,16 +41,6 @@
         <module>examples/bookshop/before</module>
         <module>examples/bookshop/after</module>
         <module>examples/shop</module>
-        <module>local-stack/sandbox</module>
-        <module>order-service</module>
-        <module>inventory-service</module>
-        <module>account-service/statements</module>
-        <module>account-service</module>
-        <module>notification-service</module>
-        <module>simulation/explorer</module>
-        <module>simulation</module>
-        <module>ops-console/reconciliation</module>
-        <module>ops-console</module>
         <module>local-stack</module>
         <module>local-stack/lab</module>
         <module>distribution</module>
@@ -152,8 +153,9 @@
         <short-lived.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</short-lived.jvm>
         <!-- Arguments of the JVMs that run tests; a module can use only a part of them or add its own. -->
         <test.agents>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.agents>
-        <test.jvm>${test.agents} ${short-lived.jvm}</test.jvm>
-        <build.plan>Unit tests, each service on a real PostgreSQL and Kafka, and the demo. Every test: mvn verify -Pfull</build.plan>
+        <!-- Verifying the libraries' bytecode takes a seventh of a Spring context's start. The processes of the system tests still verify it. -->
+        <test.jvm>${test.agents} ${short-lived.jvm} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+        <build.plan>Unit tests, each service on a real PostgreSQL and Kafka, and orders on the running system. Every test: mvn verify -Pfull</build.plan>
         <!-- Whether the starter is only tried on the newest Spring Boot. -->
         <compatibility.skip>true</compatibility.skip>
         <!-- Groups of tests that are left out: -Pfull runs what takes minutes, -Pnightly what takes hours, too. -->
@@ -825,7 +827,7 @@
             <!-- -Pfull: every test that .ci/run runs. -->
             <id>full</id>
             <properties>
-                <build.plan>Every test except the nightly ones: over an hour on 2 cores.</build.plan>
+                <build.plan>Every test except the nightly ones: about an hour on 2 cores.</build.plan>
                 <tests.excluded>nightly</tests.excluded>
                 <test.module.limit.seconds>4800</test.module.limit.seconds>
                 <compatibility.skip>false</compatibility.skip>
