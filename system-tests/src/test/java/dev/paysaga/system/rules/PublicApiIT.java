@@ -13,6 +13,9 @@ import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiHasAccessModifier;
+import japicmp.model.JApiMethod;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import javassist.bytecode.AnnotationDefaultAttribute;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +49,11 @@ final class PublicApiIT {
             "account-service/statements",
             "account-service");
 
+    /** Rehandler has a new superinterface. japicmp overlooks that a default method implements its one new method. */
+    private static final Set<String> HARMLESS = Set.of(
+            "dev.paysaga.saga.parking.Rehandler: METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE",
+            "dev.paysaga.saga.inbox.Reactor: METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE");
+
     @Test
     void this_build_is_compatible_with_the_last_release() throws IOException {
         assertCompatibleWith(Release.all().getLast());
@@ -63,8 +72,7 @@ final class PublicApiIT {
 
     @Test
     void the_compared_modules_have_the_whole_public_api() throws IOException {
-        Set<String> compared =
-                PublicApi.of(jars(Repository.ROOT, Repository.version())).typeNames();
+        Set<String> compared = PublicApi.of(jars(Repository.ROOT)).typeNames();
 
         assertThat(PublicApi.ofThisBuild().typeNames().stream().filter(type -> !compared.contains(type)))
                 .as("public types whose module is not in MODULES")
@@ -72,8 +80,8 @@ final class PublicApiIT {
     }
 
     private static void assertCompatibleWith(Release release) throws IOException {
-        List<Path> released = jars(release.checkout(MODULES), release.version());
-        List<Path> current = jars(Repository.ROOT, Repository.version());
+        List<Path> released = jars(release.checkout(MODULES));
+        List<Path> current = jars(Repository.ROOT);
         Set<String> types = PublicApi.of(released).typeNames();
         var options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
@@ -86,7 +94,10 @@ final class PublicApiIT {
                 .compare(archives(released, release.version()), archives(current, Repository.version()));
 
         assertThat(compared).isNotEmpty();
-        List<String> breaks = compared.stream().flatMap(PublicApiIT::breaks).toList();
+        List<String> breaks = compared.stream()
+                .flatMap(PublicApiIT::breaks)
+                .filter(line -> !HARMLESS.contains(line))
+                .toList();
         assertThat(breaks)
                 .withFailMessage(
                         "These changes break code that was written for %s:%n%s",
@@ -101,25 +112,49 @@ final class PublicApiIT {
                         breaks(name + ", superclass", type.getSuperclass()),
                         type.getInterfaces().stream()
                                 .flatMap(each -> breaks(name + ", interface " + each.getFullyQualifiedName(), each)),
-                        type.getFields().stream().flatMap(each -> breaks(name + "#" + each.getName(), each)),
-                        type.getConstructors().stream().flatMap(each -> breaks(name + ", constructor", each)),
-                        type.getMethods().stream().flatMap(each -> breaks(name + "#" + each.getName(), each)))
+                        type.getFields().stream()
+                                .filter(PublicApiIT::wasUsable)
+                                .flatMap(each -> breaks(name + "#" + each.getName(), each)),
+                        type.getConstructors().stream()
+                                .filter(PublicApiIT::wasUsable)
+                                .flatMap(each -> breaks(name + ", constructor", each)),
+                        type.getMethods().stream()
+                                .filter(each -> !isNewWithDefaultValue(each))
+                                .filter(PublicApiIT::wasUsable)
+                                .flatMap(each -> breaks(name + "#" + each.getName(), each)))
                 .flatMap(lines -> lines);
+    }
+
+    /** japicmp also reports members that were package-private. A new member can break subclasses. */
+    private static boolean wasUsable(JApiHasAccessModifier member) {
+        return member.getAccessModifier()
+                .getOldModifier()
+                .map(access -> access == AccessModifier.PUBLIC || access == AccessModifier.PROTECTED)
+                .orElse(true);
+    }
+
+    /** japicmp takes a new element of an annotation for an abstract method, even if it is optional. */
+    private static boolean isNewWithDefaultValue(JApiMethod method) {
+        return method.getOldMethod().isEmpty()
+                && method.getNewMethod()
+                        .map(added -> added.getMethodInfo2().getAttribute(AnnotationDefaultAttribute.tag))
+                        .isPresent();
     }
 
     private static Stream<String> breaks(String name, JApiCompatibility element) {
         return element.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+                // Implementations of the formerly abstract method override the new default.
+                .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT)
                 .map(change -> name + ": " + change.getType());
     }
 
-    private static List<Path> jars(Path checkout, String version) throws IOException {
+    private static List<Path> jars(Path checkout) throws IOException {
         var jars = new ArrayList<Path>();
         for (String module : MODULES) {
-            // Early releases have fewer modules.
+            // Early releases have fewer modules, and the jars of 0.2.0 are named 0.1.0.
             if (Files.isDirectory(checkout.resolve(module))) {
-                try (var files =
-                        Files.newDirectoryStream(checkout.resolve(module + "/target"), "*-" + version + ".jar")) {
+                try (var files = Files.newDirectoryStream(checkout.resolve(module + "/target"), "*[0-9].jar")) {
                     files.forEach(jars::add);
                 }
             }
