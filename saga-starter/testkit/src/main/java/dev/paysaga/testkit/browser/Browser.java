@@ -45,6 +45,7 @@ public final class Browser implements AutoCloseable {
         options.setBinary(program("chromium").orElseThrow());
         options.addArguments(
                 "--headless",
+                "--disable-gpu",
                 "--window-size=1280,900",
                 "--hide-scrollbars",
                 "--disable-background-networking",
