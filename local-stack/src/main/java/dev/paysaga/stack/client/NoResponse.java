@@ -14,7 +14,7 @@ public final class NoResponse extends IllegalStateException {
         this.serverErrors = serverErrors;
     }
 
-    /** The time between the first and the last attempt that got status 500; zero if fewer than two did. */
+    /** For how long the last attempts got nothing but status 500. */
     public Duration serverErrors() {
         return serverErrors;
     }

@@ -189,17 +189,20 @@ public final class Services {
                         try {
                             Answer answer = attempt(service, method, path, body, token, key, headers);
                             if (!isTemporary(answer)) {
-                                repeats.answered(Duration.ofNanos(System.nanoTime() - begin));
+                                repeats.answered(method, path, Duration.ofNanos(System.nanoTime() - begin));
                                 return answer;
                             }
                             repeats.add((answer.status() + " " + answer.problem()).strip());
                             last = answer.toString();
                             if (answer.status() == 500) {
                                 serverErrors.accept(System.nanoTime() - begin);
+                            } else {
+                                serverErrors = new LongSummaryStatistics();
                             }
                         } catch (IOException e) {
                             repeats.add(e);
                             last = e.toString();
+                            serverErrors = new LongSummaryStatistics();
                         }
                         // Random, so that clients that were refused together do not retry together.
                         TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(wait / 2, wait));
@@ -212,6 +215,7 @@ public final class Services {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        repeats.gaveUp(method, path);
         throw new NoResponse(
                 method + " " + path + " of " + service + " had no response within " + TIMEOUT.toSeconds()
                         + " s; the last attempt: " + last,

@@ -1,5 +1,6 @@
 package dev.paysaga.stack.chaos;
 
+import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.reconciliation.Report;
 import dev.paysaga.stack.chaos.clients.CardClients;
 import dev.paysaga.stack.chaos.clients.ClientLoad;
@@ -21,20 +22,20 @@ import dev.paysaga.stack.chaos.verdict.CardVerdict;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.chaos.verdict.Evidence;
 import dev.paysaga.stack.chaos.verdict.RunAudit;
+import dev.paysaga.stack.chaos.verdict.RunTotals;
 import dev.paysaga.stack.chaos.verdict.Verdict;
 import dev.paysaga.stack.chaos.verdict.WebhookAudit;
 import dev.paysaga.stack.client.LedgerClient;
+import dev.paysaga.stack.client.NoResponse;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.InFlight;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.PaymentSystem;
-import dev.paysaga.stack.processes.Sql;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.stack.reconcile.Reconciliation;
 import dev.paysaga.stack.restart.GracefulRestart;
 import java.io.PrintStream;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -292,6 +293,9 @@ public final class Chaos {
         ChaosResult result;
         try (var waiting = new WaitNotice(out, REMIND_EVERY)) {
             result = disturbAndAudit(seed, setting, tasks, cards, counts, disturbance, waiting);
+        } catch (NoResponse e) {
+            throw new StackFailure(
+                    "The run has no verdict: " + e.getMessage() + ". See " + Layout.command("status"), e);
         } catch (SQLException e) {
             throw new StackFailure(
                     "Cannot read the databases: " + e.getMessage() + ". See " + Layout.command("status"), e);
@@ -319,7 +323,7 @@ public final class Chaos {
         CardVerdict cardVerdict =
                 cards == null ? null : new CardVerdict(system.databases(), cards, new UnknownRefunds(system, run), run);
         // Its own connections, so that it does not wait for those of the clients.
-        var recovery = new RecoveryProbe(new Services(system), "probe-" + newRunName());
+        var recovery = new RecoveryProbe(new Services(system), "probe-" + run);
         try (var requests = new OrderRequestPublisher(system, promises);
                 var supervisor = new ProcessSupervisor(system, log, processes, abandoned::get);
                 var servers = new MerchantServers(new Services(system))) {
@@ -336,9 +340,15 @@ public final class Chaos {
             counts.put("clients", outcomes.started());
             counts.put("clients without an answer", outcomes.started() - outcomes.finished());
             counts.put("processes that gave up and were started again", (long) supervisor.endedByThemselves());
-            out.println("All clients have ended.");
+            out.println("All clients have finished.");
 
-            settle(audit, cardVerdict, waiting);
+            var broken = new ArrayList<>(runner.failedFailovers());
+            broken.addAll(outcomes.failures());
+            try {
+                settle(audit, cardVerdict, waiting);
+            } catch (NoResponse silent) {
+                broken.add(new Difference("no-response-after-the-faults", run, String.valueOf(silent.getMessage())));
+            }
             waiting.until("one more order is paid");
             boolean finalOrderPaid = RecoveryProbe.paid(recovery.measure());
             InFlight.Pending pending = drain(waiting);
@@ -346,8 +356,6 @@ public final class Chaos {
             servers.await(SETTLING);
 
             waiting.until("the responses are compared with the databases");
-            var broken = new ArrayList<>(runner.failedFailovers());
-            broken.addAll(outcomes.failures());
             broken.addAll(audit.broken(promises, pending.none()));
             broken.addAll(WebhookAudit.of(system.databases(), run, servers.arrivals()));
             counts.put("webhooks", (long) servers.arrivals().size());
@@ -359,15 +367,20 @@ public final class Chaos {
             waiting.until("the books are reconciled");
             Report books = Reconciliation.of(system);
             counts.put("promises given", (long) promises.given().size());
-            long paid = countOrders(run, counts);
+            var totals = new RunTotals(system.databases(), run);
+            totals.addTo(counts);
             waiting.until("the console's work orders match the books");
             RunAudit.Outcome workOrders = audit.workOrders(
                     books.differences(), cardVerdict == null ? Set.of() : cardVerdict.repaidTwice(), counts);
             broken.addAll(workOrders.unexpected());
             var evidence = new Evidence(
                     faults,
-                    new Evidence.Clients(outcomes.started(), outcomes.finished(), outcomes.firstReason()),
-                    paid,
+                    new Evidence.Clients(
+                            outcomes.started(),
+                            outcomes.finished(),
+                            outcomes.firstReason(),
+                            services.repeats().silentRoutes()),
+                    totals.work(cards != null, books),
                     finalOrderPaid);
             var result = new ChaosResult(
                     seed,
@@ -381,7 +394,8 @@ public final class Chaos {
                     evidence);
             // The data of a run with a finding stays as it is, for the search for the cause.
             if (result.verdict() != Verdict.NOT_CLEAN) {
-                audit.sendLostRequestsAgain();
+                audit.sendLostRequestsAgain()
+                        .forEach(failure -> out.println("Could not send a lost request again: " + failure));
             }
             return result;
         }
@@ -405,30 +419,5 @@ public final class Chaos {
 
     private static String newRunName() {
         return Long.toString(System.currentTimeMillis(), 36);
-    }
-
-    /** Returns the number of paid orders. */
-    private long countOrders(String run, Map<String, Long> counts) throws SQLException {
-        try (Connection order = system.databases().connect("order");
-                Connection account = system.databases().connect("account")) {
-            String ofThisRun = " from orders where merchant_id like '" + run + "%'";
-            long paid = Sql.number(order, "select count(*)" + ofThisRun + " and state in (40, 60, 61, 62)");
-            counts.put("orders", Sql.number(order, "select count(*)" + ofThisRun));
-            counts.put("  paid", paid);
-            counts.put(
-                    "  canceled and compensated", Sql.number(order, "select count(*)" + ofThisRun + " and state = 51"));
-            counts.put(
-                    "refunds",
-                    Sql.number(
-                            order,
-                            "select count(*) from refunds where order_id in (select order_id" + ofThisRun + ")"));
-            counts.put(
-                    "  in suspense, with a work order",
-                    Sql.number(
-                            account,
-                            "select count(*) from work_orders where refund_no is not null and merchant_id like '" + run
-                                    + "%'"));
-            return paid;
-        }
     }
 }

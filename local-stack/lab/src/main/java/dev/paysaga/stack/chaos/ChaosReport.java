@@ -27,7 +27,7 @@ record ChaosReport(PaymentSystem system, RunLog log, PrintStream out) {
         out.print(result.markdown());
         if (result.verdict() == Verdict.INCONCLUSIVE) {
             out.printf(
-                    "%nINCONCLUSIVE: nothing is wrong, but this run proves too little. The seed is %d.%n",
+                    "%nINCONCLUSIVE: no check found a difference, but this run proves too little. The seed is %d.%n",
                     result.seed());
         } else if (result.verdict() == Verdict.NOT_CLEAN) {
             out.printf("%nNOT CLEAN. The seed is %d.%n", result.seed());

@@ -49,6 +49,7 @@ public final class OrderRequestPublisher implements AutoCloseable {
                 LockSupport.parkNanos(PAUSE);
             }
         }
+        throw new IllegalStateException("the broker acknowledged none of " + ATTEMPTS + " attempts");
     }
 
     @Override

@@ -194,12 +194,13 @@ public final class FaultInjector {
             waitFor(lasting);
         }
         supervisor.remove(replica);
-        system.kill(replica);
+        boolean killed = system.kill(replica);
         system.stop(replica);
         if (exists) {
             waitFor(lasting);
             supervisor.add(replica);
         }
+        requireRunning(killed);
     }
 
     private void restart(String process, Duration clock) {

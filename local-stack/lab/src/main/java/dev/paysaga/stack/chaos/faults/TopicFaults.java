@@ -106,6 +106,7 @@ final class TopicFaults {
                 SECONDS * 1_000 / 3,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 SECONDS * 1_000))) {
+            boolean rewound = false;
             for (String lane : List.of("forward", "compensation")) {
                 String group = service + "." + lane;
                 Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(group)
@@ -126,6 +127,10 @@ final class TopicFaults {
                                 Objects.requireNonNull(first.get(partition)).offset(),
                                 offset.offset() - random.nextInt(2 * REPEATED)))));
                 admin.alterConsumerGroupOffsets(group, back).all().get(SECONDS, TimeUnit.SECONDS);
+                rewound = true;
+            }
+            if (!rewound) {
+                throw new IllegalStateException("it has committed no offset");
             }
         }
     }

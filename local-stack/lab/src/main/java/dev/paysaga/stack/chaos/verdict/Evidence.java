@@ -6,17 +6,20 @@ import java.util.List;
 /**
  * What a run has really done. A run without faults or without paid orders finds no difference either, so it must not count as clean.
  *
- * @param paidOrders the clients' orders that were paid
+ * @param work each kind must have succeeded at least once
  * @param finalOrderPaid whether one more order was paid after all faults had ended
  */
-public record Evidence(Faults faults, Clients clients, long paidOrders, boolean finalOrderPaid) {
+public record Evidence(Faults faults, Clients clients, List<Work> work, boolean finalOrderPaid) {
 
     /** Of a run that has done nothing. */
-    public static final Evidence NONE = new Evidence(Faults.injected(0), new Clients(0, 0, ""), 0, false);
+    public static final Evidence NONE =
+            new Evidence(Faults.injected(0), new Clients(0, 0, "", List.of()), List.of(), false);
 
     private static final int LEAST_PERCENT_FINISHED = 95;
 
     private static final String LESS_LOAD = "Lower --rate, or stop other programs on this machine.";
+
+    private static final String SEE_LOGS = "Look for errors in the services' logs.";
 
     /**
      * @param notInjected each scheduled fault that could not be injected, with the reason
@@ -35,8 +38,14 @@ public record Evidence(Faults faults, Clients clients, long paidOrders, boolean 
         }
     }
 
-    /** @param firstReason why the first client gave up; empty if none did */
-    public record Clients(long started, long finished, String firstReason) {}
+    /**
+     * @param firstReason why the first client gave up; empty if none did
+     * @param silentRoutes those that never responded; a rare one would hide among the clients that may give up
+     */
+    public record Clients(long started, long finished, String firstReason, List<String> silentRoutes) {}
+
+    /** @param what such as {@code card order was paid} */
+    public record Work(String what, long times) {}
 
     /** What the run lacks for a clean verdict, each with what to change; empty if it lacks nothing. */
     public List<String> missing() {
@@ -58,11 +67,13 @@ public record Evidence(Faults faults, Clients clients, long paidOrders, boolean 
                             LESS_LOAD,
                             clients.firstReason()));
         }
-        if (paidOrders == 0) {
-            missing.add("No client's order was paid. Raise --minutes; if orders timed out, lower --rate.");
-        }
+        clients.silentRoutes().forEach(route -> missing.add(route + " never responded. " + SEE_LOGS));
+        work.stream()
+                .filter(kind -> kind.times() == 0)
+                .forEach(kind -> missing.add("No " + kind.what()
+                        + ". Raise --minutes if the run was short, or lower --rate if orders timed out. " + SEE_LOGS));
         if (!finalOrderPaid) {
-            missing.add("No order was paid after the faults had ended. Look for errors in the services' logs.");
+            missing.add("No order was paid after the faults had ended. " + SEE_LOGS);
         }
         return missing;
     }

@@ -32,7 +32,7 @@ record Expectations(Map<String, Terms> orders, Set<String> repaidTwice, Set<Stri
     private boolean isExpected(WorkOrder workOrder) {
         Terms order = orders.get(workOrder.aggregateId());
         return switch (workOrder.kind()) {
-            // CardAudit compares a card's money in suspense with the provider's books.
+            // The provider's faults can fail any card refund. CardAudit checks that it was not paid.
             case "REFUND_SUSPENDED" ->
                 order != null && (order.byCard() || workOrder.refundNo().equals(ClientLoad.LATE));
             case "REPAID_TWICE" -> repaidTwice.contains(workOrder.aggregateId());

@@ -13,9 +13,18 @@ import java.util.stream.Collectors;
 /** The open work orders of all services and the console. */
 public record OpenWorkOrders(List<WorkOrder> all) {
 
-    /** @param refundNo empty if it is about no refund */
+    /**
+     * @param refundNo empty if it is about no refund
+     * @param merchant empty if it concerns no single merchant
+     */
     public record WorkOrder(
-            String id, String service, String kind, String aggregateId, String refundNo, String detail) {
+            String id,
+            String service,
+            String kind,
+            String aggregateId,
+            String refundNo,
+            String detail,
+            String merchant) {
 
         /** Whether the console has opened it for this difference. */
         boolean reports(Difference difference) {
@@ -32,7 +41,7 @@ public record OpenWorkOrders(List<WorkOrder> all) {
                 if (Sql.number(database, "select count(to_regclass('work_orders'))") > 0) {
                     Sql.each(
                             database,
-                            "select id, kind, aggregate_id, coalesce(refund_no, ''), detail from work_orders where status = ?",
+                            "select id, kind, aggregate_id, coalesce(refund_no, ''), detail, coalesce(merchant_id, '') from work_orders where status = ?",
                             List.of("OPEN"),
                             row -> all.add(new WorkOrder(
                                     row.getString(1),
@@ -40,18 +49,25 @@ public record OpenWorkOrders(List<WorkOrder> all) {
                                     row.getString(2),
                                     row.getString(3),
                                     row.getString(4),
-                                    row.getString(5))));
+                                    row.getString(5),
+                                    row.getString(6))));
                 }
             }
         }
         return new OpenWorkOrders(all);
     }
 
-    /** Without those that were open before, because a stack keeps its data between runs. */
-    OpenWorkOrders since(OpenWorkOrders before) {
+    /**
+     * Those of one run. A stack keeps its data between runs, and timers can open work orders about that data at any time.
+     *
+     * @param run a part of the name of each of the run's merchants
+     */
+    OpenWorkOrders of(String run, OpenWorkOrders before) {
         Set<String> known = before.all.stream().map(WorkOrder::id).collect(Collectors.toSet());
         return new OpenWorkOrders(all.stream()
                 .filter(workOrder -> !known.contains(workOrder.id()))
+                .filter(workOrder ->
+                        workOrder.merchant().isEmpty() || workOrder.merchant().contains(run))
                 .toList());
     }
 

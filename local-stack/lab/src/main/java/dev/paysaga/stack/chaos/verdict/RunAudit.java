@@ -5,7 +5,10 @@ import dev.paysaga.stack.chaos.clients.Promise;
 import dev.paysaga.stack.chaos.clients.Promises;
 import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.OpenWorkOrders.WorkOrder;
+import dev.paysaga.stack.client.Answer;
+import dev.paysaga.stack.client.NoResponse;
 import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.client.UnexpectedAnswer;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.PaymentSystem;
 import java.sql.SQLException;
@@ -122,21 +125,36 @@ public final class RunAudit {
                         .anyMatch(workOrder -> workOrder.kind().equals("RECONCILIATION_DIFFERENCE"));
     }
 
-    /** Sends the lost deposits and receipts again, as their work orders ask. Otherwise the next run would find differences without a loss. */
-    public void sendLostRequestsAgain() {
-        losses.deposits()
-                .forEach(deposit -> services.post(
+    /**
+     * Sends the lost deposits and receipts again, as their work orders ask. Otherwise the next run would find differences without a loss.
+     *
+     * @return a description of each request that failed
+     */
+    public List<String> sendLostRequestsAgain() {
+        var failures = new ArrayList<String>();
+        try {
+            for (Promise.Deposit deposit : losses.deposits()) {
+                Answer answer = services.post(
                         "account",
                         "/v1/accounts/" + deposit.account() + "/deposits",
                         Services.json(Map.of("depositNo", deposit.depositNo(), "amount", deposit.amount())),
-                        services.merchant(deposit.merchant()).token()));
-        losses.receipts()
-                .forEach(receipt -> services.merchant(receipt.merchant())
-                        .receive(receipt.sku(), receipt.receiptNo(), receipt.quantity()));
+                        services.merchant(deposit.merchant()).token());
+                // A wallet that was lost with its deposit has paid for no order.
+                if (!answer.ok() && answer.status() != 404) {
+                    failures.add(deposit + " got " + answer);
+                }
+            }
+            losses.receipts()
+                    .forEach(receipt -> services.merchant(receipt.merchant())
+                            .receive(receipt.sku(), receipt.receiptNo(), receipt.quantity()));
+        } catch (NoResponse | UnexpectedAnswer failed) {
+            failures.add(String.valueOf(failed.getMessage()));
+        }
+        return failures;
     }
 
     private OpenWorkOrders open() throws SQLException {
-        return OpenWorkOrders.read(system.databases()).since(before);
+        return OpenWorkOrders.read(system.databases()).of(merchants, before);
     }
 
     private Set<String> failedOver() {

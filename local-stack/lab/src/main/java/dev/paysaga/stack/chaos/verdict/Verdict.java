@@ -6,7 +6,7 @@ public enum Verdict {
     CLEAN("clean", 0),
     /** Something is wrong, or work was still in flight after the time limit. */
     NOT_CLEAN("NOT CLEAN", 1),
-    /** Nothing is wrong, but the run lacks {@link Evidence}. Exit code 2 stands for wrong arguments. */
+    /** No check found a difference, but the run lacks {@link Evidence}. Exit code 2 stands for wrong arguments. */
     INCONCLUSIVE("INCONCLUSIVE", 3);
 
     private final String text;

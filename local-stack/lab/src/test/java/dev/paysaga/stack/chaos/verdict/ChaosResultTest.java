@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChaosResultTest {
 
     private static final Evidence ENOUGH =
-            new Evidence(Evidence.Faults.injected(3), new Evidence.Clients(100, 100, ""), 50, true);
+            new Evidence(Evidence.Faults.injected(3), new Evidence.Clients(100, 100, "", List.of()), List.of(), true);
 
     private static final List<Difference> FINDING = List.of(new Difference("charged-twice", "order-1", "detail"));
 
@@ -28,7 +28,7 @@ final class ChaosResultTest {
             0 |             |              | 2400 | 2400 | 1 | true  | 3 | Raise --minutes, or lower --every
             3 | kafka paused |             | 2400 | 2400 | 1 | true  | 3 | not injected: kafka paused
             3 |             | order killed | 2400 | 2400 | 1 | true  | 3 | five minutes after order killed. Lower --rate
-            3 |             |              | 2400 | 2400 | 0 | true  | 3 | No client's order was paid
+            3 |             |              | 2400 | 2400 | 0 | true  | 3 | No card order was paid
             3 |             |              | 2400 | 2400 | 1 | false | 3 | No order was paid after the faults had ended
             """)
     void a_run_without_findings_is_clean_only_with_faults_clients_and_paid_orders(
@@ -43,8 +43,8 @@ final class ChaosResultTest {
             String advice) {
         var evidence = new Evidence(
                 new Evidence.Faults(faults, listOf(notInjected), listOf(notRecovered)),
-                new Evidence.Clients(clients, finished, "a time-out"),
-                paid,
+                new Evidence.Clients(clients, finished, "a time-out", List.of()),
+                List.of(new Evidence.Work("card order was paid", paid)),
                 finalOrder);
 
         ChaosResult result = result("", List.of(), List.of(), List.of(), evidence);
@@ -52,6 +52,16 @@ final class ChaosResultTest {
         assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
         assertThat(result.markdown()).contains(exitCode == 0 ? "**clean**" : "**INCONCLUSIVE**");
         assertThat(evidence.missing()).hasSize(advice == null ? 0 : 1).allMatch(text -> text.contains(advice));
+    }
+
+    @Test
+    void a_route_that_never_responded_is_missing_evidence_however_few_clients_use_it() {
+        var clients = new Evidence.Clients(100, 99, "a time-out", List.of("POST /v1/orders/{id}/captures"));
+
+        assertThat(new Evidence(ENOUGH.faults(), clients, List.of(), true).missing())
+                .singleElement()
+                .asString()
+                .startsWith("POST /v1/orders/{id}/captures never responded");
     }
 
     @Test

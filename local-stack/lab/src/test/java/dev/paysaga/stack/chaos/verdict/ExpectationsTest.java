@@ -93,17 +93,20 @@ final class ExpectationsTest {
     }
 
     @Test
-    void a_work_order_of_an_earlier_run_is_left_out() {
-        OpenWorkOrders before = open("order", "SAGA_STUCK", "old", "", "");
-        OpenWorkOrders later = open("order", "SAGA_STUCK", "new", "", "");
-        var both =
-                new OpenWorkOrders(List.of(before.all().getFirst(), later.all().getFirst()));
+    void a_run_is_judged_by_the_new_work_orders_of_its_own_merchants_and_of_none() {
+        var old = new WorkOrder("1", "order", "REQUESTS_LOST", "", "", "", "");
+        var general = new WorkOrder("2", "order", "REQUESTS_LOST", "", "", "", "");
+        var own = new WorkOrder("3", "order", "SAGA_STUCK", "", "", "", "run-1");
+        var foreign = new WorkOrder("4", "order", "SAGA_STUCK", "", "", "", "acme");
 
-        assertThat(both.since(before)).isEqualTo(later);
+        OpenWorkOrders ofRun =
+                new OpenWorkOrders(List.of(old, general, own, foreign)).of("run", new OpenWorkOrders(List.of(old)));
+
+        assertThat(ofRun.all()).containsExactly(general, own);
     }
 
     private static OpenWorkOrders open(String service, String kind, String about, String refundNo, String detail) {
-        return new OpenWorkOrders(List.of(new WorkOrder("id-" + about, service, kind, about, refundNo, detail)));
+        return new OpenWorkOrders(List.of(new WorkOrder("id", service, kind, about, refundNo, detail, "m")));
     }
 
     private static Terms order(String payer, String sku) {

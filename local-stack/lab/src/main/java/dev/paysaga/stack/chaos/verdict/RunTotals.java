@@ -1,0 +1,57 @@
+package dev.paysaga.stack.chaos.verdict;
+
+import dev.paysaga.reconciliation.Report;
+import dev.paysaga.stack.chaos.verdict.Evidence.Work;
+import dev.paysaga.stack.processes.Databases;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts a run's orders and refunds in the databases.
+ *
+ * @param merchants the common prefix of the merchants' names
+ */
+public record RunTotals(Databases databases, String merchants) {
+
+    private static final String PAID = "orders.state in (40, 60, 61, 62)";
+    private static final String REFUNDS = "refunds join orders using (order_id)";
+    private static final String REFUNDED = "refunds.state = 2";
+    private static final String FROM_WALLET = " and payment is null";
+    private static final String BY_CARD = " and payment is not null";
+
+    /** Adds the rows for the report. */
+    public void addTo(Map<String, Long> counts) throws SQLException {
+        counts.put("orders", count("orders", "true"));
+        counts.put("  paid", count("orders", PAID));
+        counts.put("  canceled and compensated", count("orders", "state = " + PromiseAudit.CANCELED));
+        counts.put("refunds", count(REFUNDS, "true"));
+        counts.put(
+                "  in suspense, with a work order",
+                databases.number(
+                        "account",
+                        "select count(*) from work_orders where refund_no is not null and merchant_id like '"
+                                + merchants + "%'"));
+    }
+
+    /** Single orders and refunds may fail in a run. If all of one kind do, the audits have nothing to compare. */
+    public List<Work> work(boolean cards, Report books) throws SQLException {
+        var work = new ArrayList<Work>();
+        work.add(new Work("wallet order was paid", count("orders", PAID + FROM_WALLET)));
+        if (cards) {
+            work.add(new Work("wallet refund was paid", count(REFUNDS, REFUNDED + FROM_WALLET)));
+            work.add(new Work("card order was paid", count("orders", PAID + BY_CARD)));
+            work.add(new Work("card refund was paid", count(REFUNDS, REFUNDED + BY_CARD)));
+        }
+        work.add(new Work("order was reconciled", books.comparedOrders()));
+        return work;
+    }
+
+    private long count(String rows, String condition) throws SQLException {
+        return databases.number(
+                "order",
+                "select count(*) from " + rows + " where orders.merchant_id like '" + merchants + "%' and "
+                        + condition);
+    }
+}
