@@ -56,14 +56,14 @@ final class PublicApiIT {
 
     @Test
     void this_build_is_compatible_with_the_last_release() throws IOException {
-        assertCompatibleWith(Release.all().getLast());
+        assertCompatibleWith(Release.all().getLast(), Set.of());
     }
 
     @Tag("nightly")
     @ParameterizedTest
     @MethodSource("earlierReleases")
     void this_build_is_compatible_with_each_earlier_release(Release release) throws IOException {
-        assertCompatibleWith(release);
+        assertCompatibleWith(release, HARMLESS);
     }
 
     static List<Release> earlierReleases() {
@@ -79,7 +79,7 @@ final class PublicApiIT {
                 .isEmpty();
     }
 
-    private static void assertCompatibleWith(Release release) throws IOException {
+    private static void assertCompatibleWith(Release release, Set<String> harmless) throws IOException {
         List<Path> released = jars(release.checkout(MODULES));
         List<Path> current = jars(Repository.ROOT);
         Set<String> types = PublicApi.of(released).typeNames();
@@ -96,7 +96,7 @@ final class PublicApiIT {
         assertThat(compared).isNotEmpty();
         List<String> breaks = compared.stream()
                 .flatMap(PublicApiIT::breaks)
-                .filter(line -> !HARMLESS.contains(line))
+                .filter(line -> !harmless.contains(line))
                 .toList();
         assertThat(breaks)
                 .withFailMessage(
