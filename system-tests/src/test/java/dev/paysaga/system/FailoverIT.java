@@ -98,6 +98,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("nightly")
     void a_failover_that_loses_only_a_new_order_restores_it() {
         stack.inFlight().await(SETTLING);
         stack.lag("order-db");
@@ -200,6 +201,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("nightly")
     void during_a_broker_outage_an_ordinary_restart_still_accepts_orders() {
         pay("A", "alice", "tea");
         stack.kill("kafka");
