@@ -153,7 +153,7 @@
         <short-lived.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</short-lived.jvm>
         <!-- Arguments of the JVMs that run tests; a module can use only a part of them or add its own. -->
         <test.agents>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.agents>
-        <!-- Verifying the libraries' bytecode takes a seventh of a Spring context's start. The processes of the system tests still verify it. -->
+        <!-- Verifying the libraries' bytecode slows each Spring context's start. The processes of the system tests still verify it. -->
         <test.jvm>${test.agents} ${short-lived.jvm} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
         <build.plan>Unit tests, each service on a real PostgreSQL and Kafka, and orders on the running system. Every test: mvn verify -Pfull</build.plan>
         <!-- Whether the starter is only tried on the newest Spring Boot. -->
@@ -827,7 +827,7 @@
             <!-- -Pfull: every test that .ci/run runs. -->
             <id>full</id>
             <properties>
-                <build.plan>Every test except the nightly ones: about an hour on 2 cores.</build.plan>
+                <build.plan>Every test except the nightly ones: about 70 minutes on 2 cores.</build.plan>
                 <tests.excluded>nightly</tests.excluded>
                 <test.module.limit.seconds>4800</test.module.limit.seconds>
                 <compatibility.skip>false</compatibility.skip>

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Counts a run's orders and refunds in the databases.
@@ -15,7 +16,10 @@ import java.util.Map;
  */
 public record RunTotals(Databases databases, String merchants) {
 
-    private static final String PAID = "orders.state in (40, 60, 61, 62)";
+    private static final String PAID = PromiseAudit.PAID_ONCE.stream()
+            .sorted()
+            .map(String::valueOf)
+            .collect(Collectors.joining(", ", "orders.state in (", ")"));
     private static final String REFUNDS = "refunds join orders using (order_id)";
     private static final String REFUNDED = "refunds.state = 2";
     private static final String FROM_WALLET = " and payment is null";
