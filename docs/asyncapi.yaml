@@ -30,6 +30,8 @@ channels:
         $ref: '#/components/messages/RefundSuspended'
       RefundReported:
         $ref: '#/components/messages/RefundReported'
+      PaymentBalanceChanged:
+        $ref: '#/components/messages/PaymentBalanceChanged'
   accountEvents:
     address: account.events
     messages:
@@ -117,6 +119,8 @@ channels:
         $ref: '#/components/messages/OrderReviewed'
       OrderProcessing:
         $ref: '#/components/messages/OrderProcessing'
+      OrderBalanceChanged:
+        $ref: '#/components/messages/OrderBalanceChanged'
   orderRequests:
     address: order.requests
     messages:
@@ -163,6 +167,7 @@ operations:
       - $ref: '#/channels/orderEvents/messages/OrderDisputed'
       - $ref: '#/channels/orderEvents/messages/OrderReviewed'
       - $ref: '#/channels/orderEvents/messages/OrderProcessing'
+      - $ref: '#/channels/orderEvents/messages/OrderBalanceChanged'
   orderReceivesAccountCompensations:
     action: receive
     channel:
@@ -170,6 +175,7 @@ operations:
     tags:
       - name: order-service
     messages:
+      - $ref: '#/channels/accountCompensations/messages/PaymentBalanceChanged'
       - $ref: '#/channels/accountCompensations/messages/PaymentDeclined'
       - $ref: '#/channels/accountCompensations/messages/PaymentVoided'
       - $ref: '#/channels/accountCompensations/messages/RefundCompleted'
@@ -292,6 +298,7 @@ operations:
       - $ref: '#/channels/accountCompensations/messages/RefundFailed'
       - $ref: '#/channels/accountCompensations/messages/RefundSuspended'
       - $ref: '#/channels/accountCompensations/messages/RefundReported'
+      - $ref: '#/channels/accountCompensations/messages/PaymentBalanceChanged'
   accountSendsAccountEvents:
     action: send
     channel:
@@ -380,6 +387,7 @@ operations:
       - name: notification-service
     messages:
       - $ref: '#/channels/orderEvents/messages/OrderAuthorized'
+      - $ref: '#/channels/orderEvents/messages/OrderBalanceChanged'
       - $ref: '#/channels/orderEvents/messages/OrderCaptureFailed'
       - $ref: '#/channels/orderEvents/messages/OrderClosed'
       - $ref: '#/channels/orderEvents/messages/OrderDisputed'
@@ -699,6 +707,90 @@ components:
               "name" : "amount",
               "type" : "long",
               "doc" : "The refunded amount, in minor units of `currency`."
+            } ]
+          }
+    PaymentBalanceChanged:
+      name: PaymentBalanceChanged
+      summary: 'The facts about a card payment''s balance that no other event reports. An order that is paid and refunded as requested has no such event. Amounts are totals in minor units.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "PaymentBalanceChanged",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The facts about a card payment's balance that no other event reports. An order that is paid and refunded as requested has no such event. Amounts are totals in minor units.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "taken",
+              "type" : "long",
+              "doc" : "What the provider captured for a canceled order; 0 for other orders."
+            }, {
+              "name" : "refunded",
+              "type" : "long",
+              "doc" : "What the provider refunded for a canceled order; 0 for other orders."
+            }, {
+              "name" : "paidElsewhere",
+              "type" : "long",
+              "doc" : "What the payer got back outside the provider, as recorded by an operator."
+            }, {
+              "name" : "promised",
+              "type" : "long",
+              "doc" : "The sum of all refunds when one of them last failed. It stays owed until later refunds reach it."
+            }, {
+              "name" : "unintended",
+              "type" : "long",
+              "doc" : "What a refund paid after it had been given up and replaced or waived."
+            }, {
+              "name" : "pendingRefunds",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "PendingRefund",
+                  "doc" : "A refund that the provider has begun without a request from its order.",
+                  "fields" : [ {
+                    "name" : "refundNo",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The provider's id after a ~, or the original number of a refund that a restore lost."
+                  }, {
+                    "name" : "amount",
+                    "type" : "long",
+                    "doc" : "In minor units."
+                  } ]
+                }
+              },
+              "doc" : "RefundReported or RefundFailed follows for each."
+            }, {
+              "name" : "version",
+              "type" : "int",
+              "doc" : "Increases with each of these events of the payment, from 1."
             } ]
           }
     PaymentAuthorized:
@@ -1322,7 +1414,7 @@ components:
                 "type" : "string",
                 "avro.java.string" : "String"
               } ],
-              "doc" : "The merchant's own order number, for the provider's page; null for a wallet order.",
+              "doc" : "The merchant's own order number; null for a wallet order in events of releases up to 0.4.0.",
               "default" : null
             } ]
           }
@@ -1666,6 +1758,53 @@ components:
                 "avro.java.string" : "String"
               },
               "doc" : "What happened and what can be done, in plain words."
+            }, {
+              "name" : "subject",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "WorkOrderSubject",
+                "doc" : "What a work order is about, for staff. Each field is null if it is unknown or does not apply.",
+                "fields" : [ {
+                  "name" : "orderId",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "logicalType" : "uuid"
+                  } ],
+                  "doc" : "The order.",
+                  "default" : null
+                }, {
+                  "name" : "outTradeNo",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "The merchant's own order number.",
+                  "default" : null
+                }, {
+                  "name" : "currency",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "ISO 4217 code.",
+                  "default" : null
+                }, {
+                  "name" : "amount",
+                  "type" : [ "null", "long" ],
+                  "doc" : "The amount in question, in minor units. It need not be in suspense.",
+                  "default" : null
+                }, {
+                  "name" : "cause",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "Tells the cases of one kind apart, for example HELD or CAPTURED for PAYMENT_LOST.",
+                  "default" : null
+                } ]
+              } ],
+              "doc" : "Its order and amount; null if the service gives none.",
+              "default" : null
             } ]
           }
     WorkOrderResolved:
@@ -1957,6 +2096,11 @@ components:
                 }
               },
               "doc" : "Units that go back on the shelf once the refund is completed; empty when goods do not come back."
+            }, {
+              "name" : "mostReturned",
+              "type" : [ "null", "long" ],
+              "doc" : "For an operator's card refund: the most that the payer may have got back once it is paid, in minor units. It is not sent if the provider shows repayments that the operator did not know. Null for no such limit.",
+              "default" : null
             } ]
           }
     OrderRejected:
@@ -2332,6 +2476,28 @@ components:
               } ],
               "doc" : "As in OrderReviewed; null if the payment has no fraud review.",
               "default" : null
+            }, {
+              "name" : "payerBalance",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              } ],
+              "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
+              "default" : null
             } ]
           }
     OrderClosed:
@@ -2395,6 +2561,28 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            }, {
+              "name" : "payerBalance",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              } ],
+              "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
             } ]
           }
@@ -2474,6 +2662,28 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            }, {
+              "name" : "payerBalance",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              } ],
+              "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
             } ]
           }
@@ -2569,6 +2779,28 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The provider's term for why a card refund failed, such as expired_or_canceled_card; null if it gives none.",
+              "default" : null
+            }, {
+              "name" : "payerBalance",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              } ],
+              "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
             } ]
           }
@@ -2940,6 +3172,28 @@ components:
               "type" : [ "null", "boolean" ],
               "doc" : "Whether a fraud review or a dispute speaks against shipping. Null in events of release 0.3.0.",
               "default" : null
+            }, {
+              "name" : "payerBalance",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              } ],
+              "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
+              "default" : null
             } ]
           }
     OrderReviewed:
@@ -3027,6 +3281,28 @@ components:
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
               "default" : null
+            }, {
+              "name" : "payerBalance",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              } ],
+              "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
+              "default" : null
             } ]
           }
     OrderProcessing:
@@ -3075,6 +3351,95 @@ components:
               "name" : "amount",
               "type" : "long",
               "doc" : "The amount to pay, in minor units of `currency`."
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where this order's webhooks go instead of the merchant's endpoint; null for the endpoint.",
+              "default" : null
+            }, {
+              "name" : "metadata",
+              "type" : [ "null", {
+                "type" : "map",
+                "values" : {
+                  "type" : "string",
+                  "avro.java.string" : "String"
+                },
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            } ]
+          }
+    OrderBalanceChanged:
+      name: OrderBalanceChanged
+      summary: 'The payer''s balance of a paid or closed order has changed, and no other event of the order reports it.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "OrderBalanceChanged",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "The payer's balance of a paid or closed order has changed, and no other event of the order reports it.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own order number."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "payerBalance",
+              "type" : {
+                "type" : "record",
+                "name" : "PayerBalance",
+                "doc" : "What a payer has paid and got back, in minor units of the order's currency.",
+                "fields" : [ {
+                  "name" : "taken",
+                  "type" : "long",
+                  "doc" : "What the payer was charged, also if the order is canceled."
+                }, {
+                  "name" : "returned",
+                  "type" : "long",
+                  "doc" : "What the payer got back: refunds, chargebacks, returned debits and money paid elsewhere."
+                }, {
+                  "name" : "owedToPayer",
+                  "type" : "long",
+                  "doc" : "What the payer has yet to get back, including pending refunds. Negative if the payer owes money."
+                } ]
+              },
+              "doc" : "The balance after the change."
+            }, {
+              "name" : "version",
+              "type" : "int",
+              "doc" : "That of the PaymentBalanceChanged which caused it."
             }, {
               "name" : "notifyUrl",
               "type" : [ "null", {

@@ -49,7 +49,10 @@
                             <imports>
                                 <import>${project.basedir}/src/main/avro/OrderLine.avsc</import>
                                 <import>${project.basedir}/src/main/avro/OrderPayment.avsc</import>
+                                <import>${project.basedir}/src/main/avro/PayerBalance.avsc</import>
+                                <import>${project.basedir}/src/main/avro/PendingRefund.avsc</import>
                                 <import>${project.basedir}/src/main/avro/RestockLine.avsc</import>
+                                <import>${project.basedir}/src/main/avro/WorkOrderSubject.avsc</import>
                             </imports>
                         </configuration>
                     </execution>

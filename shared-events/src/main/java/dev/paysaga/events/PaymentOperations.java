@@ -32,6 +32,11 @@ final class PaymentOperations implements Operations {
 
     @Override
     public Optional<SpecificRecord> opened(Question question) {
+        return opened(question, null);
+    }
+
+    @Override
+    public Optional<SpecificRecord> opened(Question question, @Nullable Subject subject) {
         return Optional.of(new WorkOrderOpened(
                 question.id(),
                 question.aggregateId(),
@@ -39,7 +44,15 @@ final class PaymentOperations implements Operations {
                 question.kind(),
                 question.currency(),
                 question.amount(),
-                question.detail()));
+                question.detail(),
+                subject == null
+                        ? null
+                        : new WorkOrderSubject(
+                                subject.orderId(),
+                                subject.outTradeNo(),
+                                subject.currency(),
+                                subject.amount(),
+                                subject.cause())));
     }
 
     @Override

@@ -42,7 +42,8 @@ public final class PaymentSaga implements EventCatalog {
                             OrderCaptureFailed.getClassSchema(),
                             OrderDisputed.getClassSchema(),
                             OrderReviewed.getClassSchema(),
-                            OrderProcessing.getClassSchema()),
+                            OrderProcessing.getClassSchema(),
+                            OrderBalanceChanged.getClassSchema()),
             ORDER_COMPENSATIONS, List.of(OrderCanceled.getClassSchema(), RefundRequested.getClassSchema()),
             INVENTORY_EVENTS,
                     List.of(
@@ -66,7 +67,8 @@ public final class PaymentSaga implements EventCatalog {
                             RefundCompleted.getClassSchema(),
                             RefundFailed.getClassSchema(),
                             RefundSuspended.getClassSchema(),
-                            RefundReported.getClassSchema()),
+                            RefundReported.getClassSchema(),
+                            PaymentBalanceChanged.getClassSchema()),
             OPS_COMMANDS, List.of(ResolveWorkOrder.getClassSchema(), PostToSuspense.getClassSchema()),
             OPS_EVENTS,
                     List.of(

@@ -23,7 +23,9 @@ public enum WorkOrderKind {
     HOLD_UNDECIDED("account", "A hold was neither captured nor voided in time", RESEND),
     REFUND_UNKNOWN("account", "The provider neither shows nor refused a refund", RETURN),
     PROVIDER_MISMATCH("account", "The provider's state of a payment cannot be applied", WRITE_OFF, RETURN),
-    REPAID_TWICE("account", "A payer got money back through both a refund and a dispute or returned debit", WRITE_OFF),
+    REPAID_TWICE("account", "A payer got money back twice, as through a refund and a dispute", WRITE_OFF),
+    REFUND_OWED("account", "A card refund failed, and the payer is still owed its amount", PAY_OUT, WRITE_OFF),
+    CHARGED_BACK("account", "A dispute or returned debit took back money that the payer owes", WRITE_OFF),
     PAYMENT_LOST("account", "The provider has a card payment that was lost in a restore", WRITE_OFF),
     DIFFERENCE_SUSPENDED("account", "A posted difference is in suspense", RETURN, PAY_OUT),
     DIFFERENCE_NOT_POSTED("account", "A posting was refused or awaits approval", POST_TO_SUSPENSE, WRITE_OFF),
@@ -40,6 +42,7 @@ public enum WorkOrderKind {
     ORDER_CHANGE_PROPOSED("order", "A cancellation, capture or refund awaits approval", WRITE_OFF),
     RESERVATION_UNDECIDED("inventory", "A reservation was neither committed nor released in time", WRITE_OFF),
     WEBHOOK_FAILING("notification", "Deliveries to a webhook endpoint keep failing", RETRY, WRITE_OFF),
+    WEBHOOK_PROPOSED("notification", "A webhook address for a merchant that has orders awaits approval", WRITE_OFF),
     RECONCILIATION_DIFFERENCE("console", "Reconciliation found a lasting difference", POST_TO_SUSPENSE, WRITE_OFF),
     BACKUP_FAILING("console", "The last backup failed, or backups are overdue", WRITE_OFF),
     EVENT_PARKED(null, "An event could not be processed", RETRY, WRITE_OFF),
@@ -78,5 +81,10 @@ public enum WorkOrderKind {
     /** The actions that can resolve it. The state of a particular work order may rule some out. */
     public List<Action> actions() {
         return actions;
+    }
+
+    /** Whether the action of this name is one of its {@link #actions}. */
+    public boolean takes(String action) {
+        return actions.stream().anyMatch(declared -> declared.name().equals(action));
     }
 }

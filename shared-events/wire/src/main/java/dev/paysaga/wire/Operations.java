@@ -47,6 +47,21 @@ public interface Operations {
             String detail) {}
 
     /**
+     * What a work order is about, for staff and for programs that must not parse its text. Each part is null if it is unknown or does not
+     * apply.
+     *
+     * @param outTradeNo the order's number, by which staff know it
+     * @param amount the amount in question, in minor units; it need not be in suspense
+     * @param cause tells the cases of one kind apart
+     */
+    record Subject(
+            @Nullable UUID orderId,
+            @Nullable String outTradeNo,
+            @Nullable String currency,
+            @Nullable Long amount,
+            @Nullable String cause) {}
+
+    /**
      * A person's decision about a work order.
      *
      * @param merchantId the merchant that it concerns; null if unknown
@@ -159,6 +174,11 @@ public interface Operations {
     /** The event that announces a new work order. */
     default Optional<SpecificRecord> opened(Question question) {
         return Optional.empty();
+    }
+
+    /** As {@link #opened(Question)}, for catalogs whose event can carry a subject. */
+    default Optional<SpecificRecord> opened(Question question, @Nullable Subject subject) {
+        return opened(question);
     }
 
     /** The event that announces a decision that was carried out. */
