@@ -7,6 +7,7 @@ import dev.paysaga.saga.approval.Proposal.Status;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
+import dev.paysaga.wire.Operations.Subject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -73,14 +74,27 @@ public final class Proposals {
      * @param detail everything that the reviewer must know about the request
      */
     public <T> Proposal open(ApprovableRequest<T> kind, T request, Stake stake, String detail, String proposer) {
+        return open(kind, request, stake, detail, proposer, null);
+    }
+
+    /** As {@link #open(ApprovableRequest, Object, Stake, String, String)}, with the work order's subject. */
+    public <T> Proposal open(
+            ApprovableRequest<T> kind,
+            T request,
+            Stake stake,
+            String detail,
+            String proposer,
+            @Nullable Subject subject) {
         UUID about = EventIds.named(0, kind.workOrderKind() + "\n" + JSON.writeValueAsString(request));
         lock(about);
+        UUID id = EventIds.next(System.currentTimeMillis());
         WorkOrder order = orders.of(about).stream()
                 .filter(WorkOrder::isOpen)
                 .findFirst()
                 .orElseGet(() -> announcer
-                        .openAll(List.of(WorkOrder.about(
-                                EventIds.next(System.currentTimeMillis()), kind.workOrderKind(), about, null, detail)))
+                        .openAll(
+                                List.of(WorkOrder.about(id, kind.workOrderKind(), about, null, detail)),
+                                subject == null ? Map.of() : Map.of(id, subject))
                         .getFirst());
         return propose(order.id(), request, stake, proposer);
     }

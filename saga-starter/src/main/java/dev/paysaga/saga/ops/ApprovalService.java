@@ -101,6 +101,14 @@ final class ApprovalService {
         }));
     }
 
+    /** Whether the decision has a stake, or ends a proposal. */
+    boolean concernsMoney(WorkOrder order, Decision decision) {
+        return requestKind(order).isPresent()
+                || stake(order, decision) != null
+                || proposals.latest(List.of(order.id())).values().stream()
+                        .anyMatch(proposal -> proposal.status() == Status.PENDING);
+    }
+
     /** Null if the proposal is an {@link ApprovableRequest}, which the work order's detail describes. */
     @Nullable
     Decision decision(WorkOrder order, Proposal proposal) {

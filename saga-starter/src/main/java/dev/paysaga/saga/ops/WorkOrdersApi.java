@@ -12,6 +12,7 @@ import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrder.Status;
 import dev.paysaga.saga.workorder.WorkOrders;
 import dev.paysaga.wire.Operations.Decision;
+import dev.paysaga.wire.Operations.Subject;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -68,12 +69,13 @@ class WorkOrdersApi {
             @RequestParam @Nullable String kind,
             @RequestParam @Nullable UUID aggregateId,
             @RequestParam @Nullable String merchantId,
+            @RequestParam @Nullable String outTradeNo,
             @RequestParam @Nullable UUID after,
             @RequestParam(defaultValue = "50") int limit) {
         Status wanted = Paging.status(status, Status.class);
         int rows = Paging.limit(limit) + 1;
-        List<WorkOrder> found =
-                ConnectionPool.COMPENSATION.call(() -> orders.list(wanted, kind, aggregateId, merchantId, after, rows));
+        List<WorkOrder> found = ConnectionPool.COMPENSATION.call(
+                () -> orders.list(wanted, kind, aggregateId, merchantId, outTradeNo, after, rows));
         List<WorkOrder> shown = found.stream().limit(limit).toList();
         return new Page(ConnectionPool.COMPENSATION.call(() -> views(shown)), found.size() > limit);
     }
@@ -155,10 +157,11 @@ class WorkOrdersApi {
     }
 
     private List<View> views(List<WorkOrder> found) {
-        Map<UUID, Proposal> latest =
-                proposals.latest(found.stream().map(WorkOrder::id).toList());
+        List<UUID> ids = found.stream().map(WorkOrder::id).toList();
+        Map<UUID, Proposal> latest = proposals.latest(ids);
+        Map<UUID, Subject> subjects = orders.subjects(ids);
         return found.stream()
-                .map(order -> View.of(order, view(order, latest.get(order.id()))))
+                .map(order -> View.of(order, view(order, latest.get(order.id())), subjects.get(order.id())))
                 .toList();
     }
 
@@ -181,13 +184,14 @@ class WorkOrdersApi {
 
     /**
      * A decision names an amount that its work order lacks if it posts a difference. RETURN undoes a step, also without an amount.
-     * RETRY of a parked event is a redrive.
+     * RETRY of a parked event is a redrive. Any decision about a proposed request rejects it.
      */
     private boolean isAboutMoney(UUID id, Decision decision) {
         return decision.amount() != null
                 || decision.action() == Decision.Action.RETURN
                 || orders.find(id)
                         .filter(order -> order.amount() != null
+                                || approvals.concernsMoney(order, decision)
                                 || (decision.action() == Decision.Action.RETRY
                                         && order.kind().equals(ParkingLot.WORK_ORDER_KIND)))
                         .isPresent();
@@ -226,9 +230,10 @@ class WorkOrdersApi {
             @Nullable String actor,
             @Nullable String note,
             @Nullable Instant resolvedAt,
-            @Nullable ProposalView proposal) {
+            @Nullable ProposalView proposal,
+            @Nullable Subject subject) {
 
-        static View of(WorkOrder order, @Nullable ProposalView proposal) {
+        static View of(WorkOrder order, @Nullable ProposalView proposal, @Nullable Subject subject) {
             WorkOrder.Resolution how = order.resolution();
             return new View(
                     order.id(),
@@ -245,7 +250,8 @@ class WorkOrdersApi {
                     how == null ? null : how.actor(),
                     how == null ? null : how.note(),
                     how == null ? null : how.resolvedAt(),
-                    proposal);
+                    proposal,
+                    subject);
         }
     }
 }

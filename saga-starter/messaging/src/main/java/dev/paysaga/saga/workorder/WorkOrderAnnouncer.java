@@ -6,6 +6,7 @@ import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.workorder.WorkOrder.Resolution;
 import dev.paysaga.wire.Operations;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** Opens and closes work orders together with the events that announce it, in the caller's transaction. */
@@ -35,10 +36,22 @@ public final class WorkOrderAnnouncer {
      * @return those that were opened now
      */
     public List<WorkOrder> openAll(List<WorkOrder> wanted) {
+        return openAll(wanted, Map.of());
+    }
+
+    /**
+     * As {@link #openAll(List)}.
+     *
+     * @param subjects what they are about, by their ids
+     */
+    public List<WorkOrder> openAll(List<WorkOrder> wanted, Map<UUID, Operations.Subject> subjects) {
         List<WorkOrder> opened = orders.openAll(wanted);
+        orders.describe(subjects);
         outbox.appendAll(opened.stream()
                 .map(order -> Announcement.of(
-                        order.id(), operations.opened(order.question()).stream().toList()))
+                        order.id(),
+                        operations.opened(order.question(), subjects.get(order.id())).stream()
+                                .toList()))
                 .toList());
         return opened;
     }

@@ -6,10 +6,15 @@ import static dev.paysaga.saga.jdbc.Rows.instant;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.workorder.WorkOrder.Resolution;
 import dev.paysaga.saga.workorder.WorkOrder.Status;
+import dev.paysaga.wire.Operations.Subject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Map.Entry;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +42,19 @@ public final class WorkOrders {
             .text("currency", WorkOrder::currency)
             .bigint("amount", WorkOrder::amount)
             .text("detail", WorkOrder::detail);
+
+    private static final BatchStatement<Entry<UUID, Subject>> DESCRIBE = new BatchStatement<Entry<UUID, Subject>>("""
+            insert into work_order_subjects ({columns}) select * from unnest({arrays})
+            on conflict (work_order_id) do update
+            set order_id = excluded.order_id, out_trade_no = excluded.out_trade_no, currency = excluded.currency,
+                amount = excluded.amount, cause = excluded.cause
+            """)
+            .uuid("work_order_id", Entry::getKey)
+            .uuid("order_id", row -> row.getValue().orderId())
+            .text("out_trade_no", row -> row.getValue().outTradeNo())
+            .text("currency", row -> row.getValue().currency())
+            .bigint("amount", row -> row.getValue().amount())
+            .text("cause", row -> row.getValue().cause());
 
     private static final String REOPEN = """
             update work_orders w
@@ -111,6 +129,32 @@ public final class WorkOrders {
                 id);
     }
 
+    /** Stores or replaces the subjects of work orders, by their ids. */
+    public void describe(Map<UUID, Subject> subjects) {
+        if (!subjects.isEmpty()) {
+            jdbc.update(DESCRIBE.sql(), DESCRIBE.parameters(List.copyOf(subjects.entrySet())));
+        }
+    }
+
+    /** The subjects of those of these work orders that have one. */
+    public Map<UUID, Subject> subjects(Collection<UUID> ids) {
+        var found = new HashMap<UUID, Subject>();
+        jdbc.query(
+                "select * from work_order_subjects where work_order_id = any(?)",
+                row -> {
+                    found.put(
+                            row.getObject("work_order_id", UUID.class),
+                            new Subject(
+                                    row.getObject("order_id", UUID.class),
+                                    row.getString("out_trade_no"),
+                                    row.getString("currency"),
+                                    row.getObject("amount", Long.class),
+                                    row.getString("cause")));
+                },
+                (Object) ids.toArray(UUID[]::new));
+        return found;
+    }
+
     /** The work order with this id. */
     public Optional<WorkOrder> find(UUID id) {
         return jdbc.query("select * from work_orders where id = ?", WorkOrders::read, id).stream()
@@ -160,11 +204,28 @@ public final class WorkOrders {
             @Nullable String merchantId,
             @Nullable UUID after,
             int limit) {
+        return list(status, kind, aggregateId, merchantId, null, after, limit);
+    }
+
+    /**
+     * As {@link #list(Status, String, UUID, String, UUID, int)}.
+     *
+     * @param outTradeNo only those whose subject has this order number; null for all
+     */
+    public List<WorkOrder> list(
+            @Nullable Status status,
+            @Nullable String kind,
+            @Nullable UUID aggregateId,
+            @Nullable String merchantId,
+            @Nullable String outTradeNo,
+            @Nullable UUID after,
+            int limit) {
         return jdbc.query(
                 """
                 select * from work_orders w
                 where (?::text is null or status = ?) and (?::text is null or kind = ?)
                   and (?::uuid is null or aggregate_id = ?) and (?::text is null or merchant_id = ?)
+                  and (?::text is null or id = any(array(select work_order_id from work_order_subjects where out_trade_no = ?)))
                   and (?::uuid is null or (opened_at, id) > (select a.opened_at, a.id from work_orders a where a.id = ?))
                 order by opened_at, id
                 limit ?
@@ -178,6 +239,8 @@ public final class WorkOrders {
                 aggregateId,
                 merchantId,
                 merchantId,
+                outTradeNo,
+                outTradeNo,
                 after,
                 after,
                 limit);
