@@ -50,6 +50,19 @@ class MoneyScopeIT extends FinanceTestBase {
     }
 
     @Test
+    void ending_a_proposal_needs_the_scope_for_money() {
+        UUID id = UUID.randomUUID();
+        jdbc.sql(
+                        "insert into work_orders (id, kind, aggregate_id, detail, status) values (?, 'DEPOSIT_PROPOSED', ?, '', 'OPEN')")
+                .params(id, id)
+                .update();
+        String resolution = "/v1/work-orders/" + id + "/resolution";
+
+        post(OPS, resolution, "{'action': 'WRITE_OFF'}").expectStatus().isForbidden();
+        post(BOTH, resolution, "{'action': 'WRITE_OFF'}").expectStatus().isOk();
+    }
+
+    @Test
     void settlement_needs_the_scope_for_money() {
         for (String path :
                 List.of("statement-sources", "statement-sources/a/changes", "statement-sources/a/fetch", "matches")) {

@@ -101,7 +101,7 @@ public record CardProperties(
             case PROVIDER ->
                 CardCalls.postponedUntil(payment, now)
                         .map(until -> within(Duration.between(now, until), firstRetry))
-                        .orElseGet(() -> retryPause(retries));
+                        .orElseGet(() -> backOff(retries, CardWait.awaitsOperator(payment) ? idlePoll : longestRetry));
             case PAYER -> new PagePolling(payerPoll, changes).pause(payment.requireCard(), now);
             case DECISION -> processingPause(payment.requireCard().processingSince(), now);
             case IDLE -> idlePoll;
@@ -125,7 +125,11 @@ public record CardProperties(
     }
 
     public Duration retryPause(int retries) {
-        return Collections.min(List.of(firstRetry.multipliedBy(1L << Math.min(retries, MOST_DOUBLINGS)), longestRetry));
+        return backOff(retries, longestRetry);
+    }
+
+    private Duration backOff(int retries, Duration longest) {
+        return Collections.min(List.of(firstRetry.multipliedBy(1L << Math.min(retries, MOST_DOUBLINGS)), longest));
     }
 
     /** The time between two requests for payments. They have the whole rate unless a fetch is running. */

@@ -4,8 +4,10 @@ import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.account.cards.domain.KeyState;
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.CardStore;
 import dev.paysaga.account.payment.domain.CardWait;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -102,8 +105,19 @@ final class CardQueue {
      * What a turn reads under its lock. Every start of the server counts as a restore, since a copy of its files looks the same.
      *
      * @param pagesRefused whether the provider has refused the account's last page
+     * @param searched whether the account's pages were listed since the last restore of all services
+     * @param lostPages the pages with this order's number that a restore has lost, while this payment has none
+     * @param ownLostPages the ids of this order's own lost pages that may have money, while this payment has none
      */
-    record Held(long hints, Instant now, Instant restoredAt, KeyState key, boolean pagesRefused) {}
+    record Held(
+            long hints,
+            Instant now,
+            Instant restoredAt,
+            KeyState key,
+            boolean pagesRefused,
+            boolean searched,
+            List<LostNumber> lostPages,
+            List<String> ownLostPages) {}
 
     /**
      * The end of a turn.
@@ -160,15 +174,22 @@ final class CardQueue {
                                         row.getTimestamp(3).toInstant(),
                                         row.getTimestamp(4).toInstant(),
                                         KeyState.of(row.getBoolean(5), row.getBoolean(6)),
-                                        row.getBoolean(7))),
+                                        row.getBoolean(7),
+                                        row.getBoolean(8),
+                                        Stream.of((String[]) row.getArray(9).getArray())
+                                                .map(LostNumber::valueOf)
+                                                .toList(),
+                                        List.of((String[]) row.getArray(10).getArray()))),
                         """
                         select turn, hints, clock_timestamp(),
                                greatest(pg_postmaster_start_time(), (select max(restored_at) from database_restores)),
-                               key_checked_at is not null, key_rejected, refused_pages > 0
+                               key_checked_at is not null, key_rejected, refused_pages > 0,
+                               not exists (select from backup_restores where restored_at > searched_restore), array(%s),
+                               array(select page from lost_payments l where p.card -> 'page' = 'null' and l.order_id = p.order_id and number <> %s)
                         from card_payments p left join provider_accounts using (provider_account_id)
                         where order_id = any(?) and turn = any(?) and (select require_recovered(true))
                         order by order_id for update of p
-                        """,
+                        """.formatted(LostPaymentStore.PAGES_WITH_NUMBER, SqlConstants.text(LostNumber.FREE)),
                         column(claims, UUID[]::new, Claim::orderId),
                         column(claims, UUID[]::new, Claim::turn))
                 .map(rows -> rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));

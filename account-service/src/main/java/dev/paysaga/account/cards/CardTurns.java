@@ -14,6 +14,7 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardReviews;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.payment.domain.PageRefusals;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
@@ -158,13 +159,17 @@ final class CardTurns {
                 return step.finish(retry()); // an event has changed it since the claim
             }
             CallRules rules = rules(step);
+            LostNumber number = LostNumber.of(
+                    step.held().searched() || !provider.listsPages(),
+                    step.held().lostPages());
+            step.decide((payment, locked) -> CardCalls.on(number, payment, locked));
             step.decide((payment, locked) -> CardCalls.review(payment, locked, rules));
             KeyState key = step.held().key();
             for (CardCall call :
                     CardCalls.sendable(step.payment(), step.locked().accounts(step.payment()), rules)) {
                 if (key.refuses(call.kind())) {
                     step.decide((payment, locked) -> CardCalls.on(KEY_REJECTED, call.id(), payment, locked));
-                } else if (!sent.contains(call.purpose()) && !key.delays(call.kind())) {
+                } else if (!sent.contains(call.purpose()) && !key.delays(call.kind()) && !number.delays(call)) {
                     step.decide((payment, locked) -> CardCalls.sending(call, payment, locked, rules.now()));
                     return Optional.of(new Sending(
                             call.purpose(),
@@ -190,7 +195,9 @@ final class CardTurns {
                 reportPage(outcome, sending.pagesRefused());
             }
             return commits.commit(claim, "ProviderResponse", step -> {
-                step.decide((payment, locked) -> CardCalls.on(outcome, call.id(), payment, locked));
+                Outcome usable =
+                        LostNumber.withoutSecondPage(outcome, step.held().ownLostPages());
+                step.decide((payment, locked) -> CardCalls.on(usable, call.id(), payment, locked));
                 long hintsNow = step.held().hints();
                 Card card = step.payment().requireCard();
                 return call instanceof ProviderCall.Start

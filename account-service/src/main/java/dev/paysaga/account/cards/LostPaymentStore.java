@@ -1,6 +1,9 @@
 package dev.paysaga.account.cards;
 
+import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.provider.PaymentProvider.OrderPage;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.StorableText;
@@ -9,7 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,6 +26,19 @@ final class LostPaymentStore {
 
     /** An order whose id is this much later than the backup cannot be in it. */
     private static final Duration CLOCKS = Duration.ofSeconds(10);
+
+    /** Whether the payment of the lost page {@code l} is sending its first key again, for which the provider may replay that very page. */
+    private static final String REPLAYED =
+            "exists (select from provider_calls c where c.order_id = l.order_id and kind = 'START' and open and generation = 0)";
+
+    /** A subquery for a row {@code p} of {@code card_payments}: the states of the lost pages that have its order's number. */
+    static final String PAGES_WITH_NUMBER =
+            """
+            select l.number from lost_payments l join provider_accounts owner using (provider_account_id)
+            where p.card -> 'page' = 'null' and l.order_no = substr(p.card ->> 'description', %d)
+              and owner.merchant_id = (select merchant_id from payments own where own.order_id = p.order_id)
+              and not exists (select from provider_references where reference = l.page)
+              and not (l.order_id = p.order_id and %s)""".formatted(ProviderCall.Start.describe("").length() + 1, REPLAYED);
 
     private final JdbcClient jdbc;
 
@@ -34,6 +52,7 @@ final class LostPaymentStore {
      * @param dueAt a hint changes it, which voids the result of a running check
      * @param known whether a payment has this page now
      * @param expected whether a payment may still get it
+     * @param repeated whether a later payment with the same order number has taken money
      */
     record Check(
             String page,
@@ -43,7 +62,8 @@ final class LostPaymentStore {
             @Nullable UUID workOrderId,
             Instant dueAt,
             boolean known,
-            boolean expected) {}
+            boolean expected,
+            boolean repeated) {}
 
     List<Restore> unsearched(UUID account) {
         return jdbc.sql("""
@@ -122,9 +142,18 @@ final class LostPaymentStore {
                 returning page, order_id, order_no, work_order_id, due_at,
                     (select merchant_id from provider_accounts where provider_account_id = :account) as merchant_id,
                     exists (select from provider_references where reference = l.page) as known,
-                    exists (select from provider_calls c where c.order_id = l.order_id and kind = 'START' and open)
-                        or coalesce(wait_until > now(), false) and not exists (select from payments p where p.order_id = l.order_id) as expected
-                """)
+                    %s
+                        or coalesce(wait_until > now(), false) and not exists (select from payments p where p.order_id = l.order_id) as expected,
+                    exists (select from payments p join provider_accounts a using (merchant_id)
+                            where a.provider_account_id = :account and p.order_id >= l.order_id and p.order_no = l.order_no
+                              and p.state = any(:paid)) as repeated
+                """.formatted(REPLAYED))
+                .param(
+                        "paid",
+                        Stream.of(Payment.Status.values())
+                                .filter(Payment.Status::canMoveMoney)
+                                .map(Payment.Status::code)
+                                .toArray(Integer[]::new))
                 .param("pause", pause.toMillis())
                 .param("account", account)
                 .query(Check.class)
@@ -135,19 +164,51 @@ final class LostPaymentStore {
      * @param pause until the next check; null if only a hint causes one
      * @return false if the check is outdated
      */
-    boolean checked(Check check, @Nullable Duration pause, @Nullable String paymentRef, @Nullable UUID workOrderId) {
+    boolean checked(
+            Check check,
+            LostNumber number,
+            @Nullable Duration pause,
+            @Nullable String paymentRef,
+            @Nullable UUID workOrderId) {
         return jdbc.sql("""
                 update lost_payments
-                set due_at = now() + ?::bigint * interval '1 millisecond', checked = true, payment_ref = coalesce(?, payment_ref), work_order_id = ?
+                set due_at = now() + ?::bigint * interval '1 millisecond', checked = true, payment_ref = coalesce(?, payment_ref), work_order_id = ?,
+                    number = ?
                 where page = ? and due_at = ? and (select require_recovered(true))
                 """)
                         .param(pause == null ? null : pause.toMillis())
                         .param(paymentRef)
                         .param(workOrderId)
+                        .param(number.name())
                         .params(check.page(), Timestamp.from(check.dueAt()))
                         .update()
                 == 1;
     }
+
+    /** Whether a search or a first check is still to come, so that {@link #paidNumbers} can grow soon. */
+    boolean isSearching() {
+        return jdbc.sql("""
+                select exists (select from backup_restores, provider_accounts where restored_at > searched_restore and active and not key_rejected)
+                    or exists (select from lost_payments where number = ?)
+                """)
+                .param(LostNumber.UNDECIDED.name())
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** @param orderNo only this number; null for all */
+    Set<OrderNumber> paidNumbers(@Nullable String orderNo) {
+        return jdbc.sql("""
+                select merchant_id, order_no from lost_payments join provider_accounts using (provider_account_id)
+                where number = :paid and (:no::text is null or order_no = :no)
+                """)
+                .param("paid", LostNumber.PAID.name())
+                .param("no", orderNo)
+                .query((row, number) -> new OrderNumber(row.getString(1), row.getString(2)))
+                .set();
+    }
+
+    record OrderNumber(String merchantId, String orderNo) {}
 
     void delete(Check check) {
         jdbc.sql("delete from lost_payments where page = ?").param(check.page()).update();

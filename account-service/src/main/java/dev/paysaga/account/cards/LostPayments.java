@@ -2,7 +2,10 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.LostPaymentStore.Check;
 import dev.paysaga.account.cards.domain.LostPayment;
+import dev.paysaga.account.domain.provider.Outcome;
+import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
@@ -12,6 +15,8 @@ import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -20,8 +25,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Inquires about the pages that a restore has lost, and opens a work order for each paid one. It changes nothing at the provider,
- * because a page may belong to another installation.
+ * Inquires about the pages that a restore has lost, closes those that are still open, and opens a work order for each paid one. It moves
+ * no money, because a page may belong to another installation.
  */
 @Component
 final class LostPayments {
@@ -67,7 +72,7 @@ final class LostPayments {
                 if (check.known()) {
                     adopted(account, check);
                 } else if (!check.expected()) {
-                    Snapshot shown = inquire(check, provider);
+                    Snapshot shown = closeAndInquire(check, provider);
                     transaction.executeWithoutResult(status -> report(check, shown));
                 }
             }
@@ -88,6 +93,17 @@ final class LostPayments {
         });
     }
 
+    /** Only the second inquiry tells whether the payer was faster. A page closes once, so each call can have a new key. */
+    private @Nullable Snapshot closeAndInquire(Check check, PaymentProvider provider) throws ProviderFailure {
+        Snapshot shown = inquire(check, provider);
+        if (LostNumber.of(shown) != LostNumber.UNDECIDED) {
+            return shown;
+        }
+        Outcome outcome = provider.send(new ProviderCall.Close(UUID.randomUUID(), check.page()));
+        metrics.countProviderCall("close", outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT));
+        return inquire(check, provider);
+    }
+
     private @Nullable Snapshot inquire(Check check, PaymentProvider provider) throws ProviderFailure {
         try {
             Snapshot shown = provider.inquire(check.page());
@@ -103,23 +119,33 @@ final class LostPayments {
     }
 
     private void report(Check check, @Nullable Snapshot shown) {
-        var lost = new LostPayment(check.page(), check.orderId(), check.orderNo(), shown);
+        var lost = new LostPayment(check.page(), check.orderId(), check.orderNo(), shown, check.repeated());
         UUID before = check.workOrderId();
         UUID id = shown == null && before != null ? before : lost.isPaid() ? lost.workOrderId() : before;
-        Duration pause = lost.isUndecided(before) ? properties.longestProcessingPause() : null;
+        LostNumber number = LostNumber.of(shown);
+        Duration pause = number == LostNumber.UNDECIDED
+                ? properties.retryPause(5)
+                : lost.isUndecided(before) ? properties.longestProcessingPause() : null;
         if (!store.checked(
-                        check, pause, shown == null ? null : shown.references().payment(), id)
+                        check,
+                        number,
+                        pause,
+                        shown == null ? null : shown.references().payment(),
+                        id)
                 || id == null) {
             return;
         }
         if (id.equals(before)) {
             workOrders.amend(id, lost.detail());
+            workOrders.describe(Map.of(id, lost.subject()));
             return;
         }
         if (before != null) {
             announcer.settle(before, "work order " + id + " replaces it");
         }
-        announcer.openAll(List.of(WorkOrder.about(
-                id, WorkOrderKind.PAYMENT_LOST.name(), check.orderId(), check.merchantId(), lost.detail())));
+        announcer.openAll(
+                List.of(WorkOrder.about(
+                        id, WorkOrderKind.PAYMENT_LOST.name(), check.orderId(), check.merchantId(), lost.detail())),
+                Map.of(id, lost.subject()));
     }
 }

@@ -78,6 +78,11 @@ public final class ProviderAccountService implements CardSettings {
     }
 
     @Override
+    public Duration debitRefundDelay() {
+        return properties.debitRefundDelay();
+    }
+
+    @Override
     public Duration holdOverdue() {
         return properties.holdOverdue();
     }

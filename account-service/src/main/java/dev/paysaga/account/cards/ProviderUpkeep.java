@@ -38,6 +38,7 @@ final class ProviderUpkeep {
     private final CardQueue queue;
     private final ProviderAccountStore accounts;
     private final LostPaymentStore lost;
+    private final PaidNumbers paidNumbers;
     private final SecretSeal seal;
     private final AtomicLong oldestCall;
     private final AtomicLong keysRejected;
@@ -49,12 +50,14 @@ final class ProviderUpkeep {
             CardQueue queue,
             ProviderAccountStore accounts,
             LostPaymentStore lost,
+            PaidNumbers paidNumbers,
             SecretSeal seal,
             MeterRegistry meters) {
         this.jdbc = jdbc;
         this.queue = queue;
         this.accounts = accounts;
         this.lost = lost;
+        this.paidNumbers = paidNumbers;
         this.seal = seal;
         this.oldestCall = gauge(
                 meters,
@@ -94,6 +97,7 @@ final class ProviderUpkeep {
         });
         accounts.scheduleOverlookedKeyChecks();
         lost.findAdopted();
+        paidNumbers.refresh();
         queue.purgeEvents(PURGED_PER_RUN);
         int renewed = seal.mayReencrypt() ? accounts.reseal() : 0;
         if (renewed > 0) {

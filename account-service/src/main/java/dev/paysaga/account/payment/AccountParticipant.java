@@ -44,6 +44,8 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
     private final CardSettings cards;
     private final CommandApprovals approvals;
     private final SuspendedLines lines;
+    private final DecisionInquiries inquiries;
+    private final LostOrders lost;
 
     AccountParticipant(
             PaymentBatches payments,
@@ -52,7 +54,9 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
             EventCatalog catalog,
             CardSettings cards,
             CommandApprovals approvals,
-            SuspendedLines lines) {
+            SuspendedLines lines,
+            DecisionInquiries inquiries,
+            LostOrders lost) {
         super(Reactions.HANDLERS, catalog, payments::roundTrip);
         this.payments = payments;
         this.metrics = metrics;
@@ -60,6 +64,8 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         this.cards = cards;
         this.approvals = approvals;
         this.lines = lines;
+        this.inquiries = inquiries;
+        this.lost = lost;
     }
 
     @Override
@@ -69,6 +75,10 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
 
     @Override
     protected Supplier<LockedPayments> lock(List<SpecificRecord> events, RoundTrip trip) {
+        inquiries.await(events.stream()
+                .filter(ResolveWorkOrder.class::isInstance)
+                .map(ResolveWorkOrder.class::cast)
+                .toList());
         approvals.lockProposals(events);
         return payments.lock(
                 events.stream().map(AccountParticipant::lockRequest).toList(), trip);
@@ -148,6 +158,11 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         if (event instanceof ResolveWorkOrder command) {
             return WorkOrderReactions.resolve(command, locked.workOrder(command.getWorkOrderId()), payment, accounts);
         }
+        if (event instanceof StockReserved reserved
+                && payment.status() == Payment.Status.UNSEEN
+                && repeatsLostPayment(reserved)) {
+            return Reactions.alreadyPaid(reserved, payment, accounts);
+        }
         return Reactions.HANDLERS.decide(
                 event,
                 new Reactions.State(
@@ -155,6 +170,13 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
                         accounts,
                         () -> new AttemptPolicy(locked.now(), properties.refundPauses()),
                         () -> cardContext(received, locked)));
+    }
+
+    /** For wallet orders. A card order's worker checks that before it asks for a page. */
+    private boolean repeatsLostPayment(StockReserved event) {
+        return event.getPayment() == null
+                && event.getOutTradeNo() instanceof String number
+                && lost.isPaid(event.getMerchantId(), number);
     }
 
     private CardContext cardContext(ReceivedEvent event, LockedPayments locked) {

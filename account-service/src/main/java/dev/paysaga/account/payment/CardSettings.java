@@ -12,4 +12,7 @@ public interface CardSettings {
 
     /** How old a card authorization must be to get a work order. */
     Duration holdOverdue();
+
+    /** How long after its success a debit is likely to bounce. */
+    Duration debitRefundDelay();
 }

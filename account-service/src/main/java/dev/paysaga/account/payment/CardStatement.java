@@ -13,16 +13,23 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class CardStatement {
 
+    /** A payment that was processing, or that is by a debit, can bounce until {@code refund_safe_at}. */
     @Bean
-    static StatementSection cardPaymentsOfStatement() {
+    static StatementSection cardPaymentsOfStatement(CardSettings settings) {
         return new StatementSection("cardPayments", """
                 select order_id, provider_account_id, card -> 'page' ->> 'reference' as provider_ref,
                        card -> 'snapshot' ->> 'declineCode' as last_decline_code, inquired_at, due_at,
                        jsonb_exists(card -> 'facts', %s) as canceled, card -> 'snapshot' as snapshot,
-                       card -> 'review' as review
-                from card_payments
+                       card -> 'review' as review,
+                       case when card ->> 'processingSince' is not null and card -> 'options' ->> 'anyMethod' = 'true'
+                                 or exists (select from payment_payers y where y.order_id = c.order_id and y.method like '%%\\_debit')
+                            then (select min(created_at) from transfers t where t.order_id = c.order_id) + %d * interval '1 second'
+                       end as refund_safe_at
+                from card_payments c
                 where order_id >= :fromId and order_id < :toId
-                """.formatted(SqlConstants.text(Card.Fact.CANCELED)));
+                """.formatted(
+                        SqlConstants.text(Card.Fact.CANCELED),
+                        settings.debitRefundDelay().toSeconds()));
     }
 
     @Bean

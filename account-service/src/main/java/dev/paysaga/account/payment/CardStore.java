@@ -27,6 +27,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The provider's part of payments: {@code card_payments}, {@code provider_calls} and {@code provider_references}. */
 @Component
@@ -44,7 +45,7 @@ public final class CardStore {
             """)
             .uuid("order_id", Payment::orderId)
             .uuid("provider_account_id", row -> row.requireCard().providerAccountId())
-            .jsonb("card", row -> JSON.writeValueAsString(row.requireCard().withCalls(List.of())))
+            .jsonb("card", row -> json(row.requireCard()))
             .text(
                     "inquire_first",
                     row -> CardCalls.needsSnapshot(row) ? row.requireCard().pageReference() : null)
@@ -56,11 +57,12 @@ public final class CardStore {
                             ? last.status().progress()
                             : 0);
 
-    /** What a call asks for never changes. */
+    /** What a call asks for never changes once it is sent. */
     private static final BatchStatement<Call> SAVE_CALLS = new BatchStatement<Call>("""
             insert into provider_calls ({columns}) select * from unnest({arrays})
             on conflict (order_id, call_id) do update
-            set state = excluded.state, open = excluded.open, sends = excluded.sends, first_sent_at = excluded.first_sent_at,
+            set amount = excluded.amount,
+                state = excluded.state, open = excluded.open, sends = excluded.sends, first_sent_at = excluded.first_sent_at,
                 key_spent = excluded.key_spent, refusal = excluded.refusal, reported = excluded.reported,
                 last_status = excluded.last_status, request_id = excluded.request_id, detail = excluded.detail
             """)
@@ -94,6 +96,12 @@ public final class CardStore {
     CardStore(JdbcOperations jdbc, ApplicationEventPublisher listeners) {
         this.jdbc = jdbc;
         this.listeners = listeners;
+    }
+
+    /** Leaves out the parts that most payments never use. */
+    private static String json(Card card) {
+        ObjectNode json = JSON.valueToTree(card.withCalls(List.of()));
+        return json.remove(card.unusedParts()).toString();
     }
 
     /** The orders to which one of the provider's ids belongs. */

@@ -39,7 +39,7 @@ final class PaymentStore {
 
     private static final String PAYMENT = """
             select order_id, merchant_id, payer_account, merchant_account, currency, amount, state, reason, overdue,
-                   version, card
+                   version, card, order_no
             from payments
             """;
 
@@ -81,6 +81,7 @@ final class PaymentStore {
             .text("reason", Payment::reason)
             .bigint("refunded_amount", Payment::refundedAmount)
             .integer("version", Payment::version)
+            .text("order_no", payment -> terms(payment, Terms::orderNo))
             .bool("card", payment -> payment.card() != null);
 
     private static final BatchStatement<ChangedPayment> UPDATE = new BatchStatement<ChangedPayment>("""
@@ -101,7 +102,8 @@ final class PaymentStore {
             insert into payment_refunds as r ({columns}) select * from unnest({arrays})
             on conflict (order_id, refund_no) do update
                set state = excluded.state, attempts = excluded.attempts, next_attempt_at = excluded.next_attempt_at,
-                   reason = excluded.reason, version = r.version + 1, updated_at = now()
+                   amount = excluded.amount, restock = excluded.restock, reason = excluded.reason,
+                version = r.version + 1, updated_at = now()
             """)
             .uuid("order_id", row -> row.getKey().orderId())
             .text("refund_no", row -> row.getKey().refundNo())
@@ -230,7 +232,8 @@ final class PaymentStore {
                                 payer,
                                 row.getString("merchant_account"),
                                 row.getString("currency"),
-                                row.getLong("amount")),
+                                row.getLong("amount"),
+                                row.getString("order_no")),
                 row.getString("reason"),
                 List.of(),
                 row.getInt("version"));

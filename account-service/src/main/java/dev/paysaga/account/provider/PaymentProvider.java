@@ -72,6 +72,11 @@ public interface PaymentProvider {
                 "the adapter cannot list payment pages; compare the provider's dashboard with the orders");
     }
 
+    /** Whether {@link #pages} works. After a restore, new payments then wait for their pages until it has listed the lost ones. */
+    default boolean listsPages() {
+        return false;
+    }
+
     /** What the provider owes in this currency, in minor units, including funds that are not yet available. */
     long balance(String currency) throws ProviderFailure;
 

@@ -6,6 +6,7 @@ import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrder.Resolution;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +46,16 @@ public final class AccountWorkOrders {
 
     /** Opens or resolves work orders. Of one that is open already, the detail is replaced. */
     public void save(Collection<AccountWorkOrder> changed) {
-        List<WorkOrder> open = changed.stream()
-                .filter(AccountWorkOrder::isOpen)
-                .map(AccountWorkOrders::write)
-                .toList();
+        var subjects = new HashMap<UUID, Subject>();
+        changed.stream()
+                .filter(workOrder -> workOrder.subject() != null)
+                .forEach(workOrder -> subjects.put(workOrder.id(), workOrder.subject()));
+        workOrders.describe(subjects);
+        // One batch can open a work order and replace it, so resolved ones are inserted too.
+        List<WorkOrder> open = changed.stream().map(AccountWorkOrders::write).toList();
         List<WorkOrder> opened = workOrders.openAll(open);
-        open.stream()
-                .filter(workOrder -> !opened.contains(workOrder))
+        changed.stream()
+                .filter(workOrder -> workOrder.isOpen() && !opened.contains(write(workOrder)))
                 .forEach(workOrder -> workOrders.amend(workOrder.id(), workOrder.detail()));
         for (AccountWorkOrder workOrder : changed) {
             AccountWorkOrder.Resolution decided = workOrder.resolution();

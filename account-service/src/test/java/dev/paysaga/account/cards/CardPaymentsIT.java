@@ -62,11 +62,13 @@ class CardPaymentsIT extends CardTestBase {
                         "CHARGEBACK_REVERSAL",
                         "CHARGEBACK");
         assertThat(published(order))
+                .filteredOn(type -> !type.startsWith("WorkOrder"))
                 .containsExactly(
                         "PaymentActionRequired",
                         "PaymentAuthorized",
                         "PaymentCaptured",
                         "RefundCompleted",
+                        "PaymentBalanceChanged",
                         "RefundFailed",
                         "RefundReported",
                         "PaymentDisputed",

@@ -8,8 +8,12 @@ import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.settlement.LineMatching;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.OrderPayment;
+import dev.paysaga.events.RefundRequested;
+import dev.paysaga.events.StockReserved;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.recovery.DatabaseReplaced;
+import dev.paysaga.sandbox.Books;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxFault;
@@ -21,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,7 +100,7 @@ class LostPaymentsIT extends CardTestBase {
             assertThat(allWorkOrders()).isEqualTo(3);
             assertThat(detail(captured))
                     .contains(
-                            "Order T-1 (" + captured.order(),
+                            "Order " + number(captured.order()) + " (" + captured.order(),
                             "captured 10.00 EUR (pi_",
                             "Do not charge the payer again");
             assertThat(detail(refunded)).contains("of 3.00 EUR: succeeded", "of 7.00 EUR: needs_response");
@@ -106,8 +111,9 @@ class LostPaymentsIT extends CardTestBase {
 
     @ParameterizedTest
     @EnumSource(names = {"NORMAL", "THIN", "LOST"})
-    void a_page_is_watched_after_the_restore(CallbackMode callbacks) {
+    void a_page_that_cannot_be_closed_is_watched(CallbackMode callbacks) {
         Lost open = opened(newOrder());
+        stripe.failAlways(Operation.CLOSE, SandboxFault.SERVER_ERROR);
         restore();
         awaitAsked();
         assertThat(allWorkOrders()).isZero();
@@ -255,7 +261,7 @@ class LostPaymentsIT extends CardTestBase {
     }
 
     @Test
-    void lost_refunds_of_a_known_order_are_named_and_paid_once() {
+    void lost_refunds_of_release_0_4_0_are_named_and_paid_once() {
         Lost known = paidBeforeBackup();
         refundAtProvider(known, "R1", 300);
         refundAtProvider(known, "R2", 200);
@@ -273,6 +279,57 @@ class LostPaymentsIT extends CardTestBase {
     }
 
     @Test
+    void a_lost_refund_is_adopted_so_that_neither_the_shop_nor_staff_repay_it() {
+        Lost known = paidBeforeBackup();
+        refundAtProvider(known, "R 1/ü", 300, "R 1/ü");
+        stripe.advance(Duration.ofHours(25));
+        poll(new RefundRequested(known.order(), merchant, "console-1", "EUR", 300L, null, List.of(), 300L));
+
+        restore();
+        awaitAsked();
+        eventually(() -> assertThat(published(known.order())).contains("RefundReported"));
+        poll(refund(known.order(), "R 1/ü", "EUR", 300));
+
+        assertThat(published(known.order())).contains("RefundCompleted");
+        awaitBalance(700);
+        assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
+    }
+
+    @Test
+    void a_repeated_number_gets_no_page_while_its_lost_payment_has_money_even_during_the_search() {
+        Lost paid = captured(newOrder());
+        Lost open = opened(newOrder());
+        UUID paidAgain = newOrder();
+        UUID openAgain = newOrder();
+        stripe.failAlways(Operation.LIST_PAGES, SandboxFault.SERVER_ERROR);
+        restore();
+
+        poll(repeating(paidAgain, paid.order()), repeating(openAgain, open.order()));
+        eventually(() -> assertThat(jdbc.sql("select min(retries) from card_payments where order_id in (?, ?)")
+                        .params(paidAgain, openAgain)
+                        .query(Integer.class)
+                        .single())
+                .isGreaterThan(1));
+        assertThat(stripe.books().payments()).hasSize(2);
+        stripe.release();
+
+        awaitStatus(paidAgain, "FAILED");
+        assertThat(payment(paidAgain).path("reason").asString()).isEqualTo("ALREADY_PAID");
+        awaitStatus(openAgain, "AUTHORIZING");
+        assertThat(stripe.books().payments())
+                .extracting(Books.Entry::status)
+                .containsExactly(Books.Status.CAPTURED, Books.Status.CLOSED, Books.Status.OPEN);
+        assertThat(json(get(OPS, "/v1/work-orders?outTradeNo=" + number(paid.order())))
+                        .at("/workOrders/0/subject")
+                        .toString())
+                .contains("\"amount\":1000", "\"cause\":\"CAPTURED\"");
+
+        UUID byWallet = newOrder();
+        poll(new StockReserved(byWallet, merchant, "w", "EUR", 1L, List.of(), null, number(paid.order())));
+        assertThat(payment(byWallet).path("reason").asString()).isEqualTo("ALREADY_PAID");
+    }
+
+    @Test
     void orders_in_flight_take_up_their_payments_without_a_work_order() {
         UUID open = started();
         UUID voided = started();
@@ -286,7 +343,7 @@ class LostPaymentsIT extends CardTestBase {
         workers.stop();
         poll(capture(capturing, "~auto", 1000));
         UUID created = beforeBackup();
-        poll(byCard(created, merchant, 1000));
+        poll(numbered(created));
         UUID placed = beforeBackup();
         Stream.of(created, placed).forEach(this::captured);
         Stream.of(open, refunded).forEach(order -> stripe.pay(page(order), TestCard.PAYS));
@@ -298,7 +355,7 @@ class LostPaymentsIT extends CardTestBase {
         Stream.of(open, capturing, created).forEach(order -> awaitStatus(order, "CAPTURED"));
         awaitStatus(voided, "REVERSED");
         eventually(() -> assertThat(waiting()).singleElement().asString().startsWith("inquiries about lost payments"));
-        poll(byCard(placed, merchant, 1000));
+        poll(numbered(placed));
         awaitAsked();
         awaitStatus(placed, "CAPTURED");
         assertThat(allWorkOrders()).isZero();
@@ -315,14 +372,15 @@ class LostPaymentsIT extends CardTestBase {
         Lost secondPage = captured(beforeBackup());
         Lost canceled = captured(beforeBackup());
         Lost withoutStock = captured(beforeBackup());
-        poll(byCard(secondPage.order(), merchant, 1000), byCard(canceled.order(), merchant, 1000));
+        poll(numbered(secondPage.order()), numbered(canceled.order()));
         poll(new OrderCanceled(canceled.order(), merchant, "TIMEOUT"));
         stripe.advance(Duration.ofHours(25));
 
         restore();
         awaitDetail(secondPage, "captured");
         awaitDetail(canceled, "captured");
-        assertThat(page(secondPage.order())).isNotEqualTo(secondPage.page());
+        awaitStatus(secondPage.order(), "FAILED");
+        assertThat(published(secondPage.order())).doesNotContain("PaymentActionRequired");
         assertThat(openWorkOrders(withoutStock.order())).isEmpty();
 
         endWait();
@@ -333,7 +391,7 @@ class LostPaymentsIT extends CardTestBase {
     void a_page_from_long_before_the_backup_is_found_if_its_call_had_no_outcome() {
         UUID order = newOrder();
         stripe.failAlways(Operation.START, SandboxFault.BROKEN_RESPONSE);
-        poll(byCard(order, merchant, 1000));
+        poll(numbered(order));
         eventually(() -> assertThat(stripe.books().payments()).hasSize(1));
         workers.stop();
         stripe.release();
@@ -354,7 +412,7 @@ class LostPaymentsIT extends CardTestBase {
         endWait();
         awaitDetail(late, "captured");
 
-        poll(byCard(late.order(), merchant, 1000));
+        poll(numbered(late.order()));
         awaitStatus(late.order(), "AUTHORIZING");
         upkeep.run();
 
@@ -391,6 +449,20 @@ class LostPaymentsIT extends CardTestBase {
         assertLedgerBalances();
     }
 
+    private static String number(UUID order) {
+        return "T-" + order;
+    }
+
+    private StockReserved numbered(UUID order) {
+        return repeating(order, order);
+    }
+
+    /** A card order with the number of another. */
+    private StockReserved repeating(UUID order, UUID original) {
+        var terms = new OrderPayment("CARD", "https://shop.example/done", null, null);
+        return new StockReserved(order, merchant, "", "EUR", 1000L, List.of(), terms, number(original));
+    }
+
     private UUID beforeBackup() {
         return EventIds.next(backupAt.toEpochMilli() - 1);
     }
@@ -410,7 +482,7 @@ class LostPaymentsIT extends CardTestBase {
 
     private Lost opened(UUID order) {
         var start = new ProviderCall.Start(
-                callId(order, "START/"), order, 1000, "EUR", "Order T-1", "https://shop.example/done");
+                callId(order, "START/"), order, 1000, "EUR", "Order " + number(order), "https://shop.example/done");
         return new Lost(order, ((Outcome.Accepted) sandbox().send(start)).reference());
     }
 
@@ -421,7 +493,7 @@ class LostPaymentsIT extends CardTestBase {
                 order,
                 1000,
                 "EUR",
-                "Order T-1",
+                "Order " + number(order),
                 "https://shop.example/done",
                 true,
                 null,
@@ -449,11 +521,16 @@ class LostPaymentsIT extends CardTestBase {
         return lost;
     }
 
+    /** As release 0.4.0 sent it, without its number. */
     private void refundAtProvider(Lost lost, String refundNo, long amount) {
+        refundAtProvider(lost, refundNo, amount, null);
+    }
+
+    private void refundAtProvider(Lost lost, String refundNo, long amount, @Nullable String stored) {
         String intent = "pi_" + lost.page().substring(lost.page().lastIndexOf('_') + 1);
         assertThat(sandbox()
                         .send(new ProviderCall.Refund(
-                                callId(lost.order(), "REFUND/" + refundNo), intent, amount, "EUR")))
+                                callId(lost.order(), "REFUND/" + refundNo), intent, amount, "EUR", stored)))
                 .isInstanceOf(Outcome.Accepted.class);
     }
 

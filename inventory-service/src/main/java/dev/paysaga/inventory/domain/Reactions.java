@@ -195,7 +195,7 @@ public final class Reactions {
                 placed.getAmount(),
                 placed.getLines(),
                 placed.getPayment(),
-                placed.getPayment() == null ? null : placed.getOutTradeNo());
+                placed.getOutTradeNo());
     }
 
     private static StockRejected rejected(Reservation now, Reason reason) {

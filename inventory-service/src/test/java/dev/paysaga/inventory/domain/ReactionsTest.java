@@ -219,7 +219,8 @@ class ReactionsTest {
         OrderPlaced placed = placed(line("tea", 2));
 
         assertThat(Reactions.on(placed, unseen(), shelves("5/0")).events())
-                .containsExactly(new StockReserved(ORDER, MERCHANT, "wallet-1", "EUR", 600L, placed.getLines()));
+                .containsExactly(
+                        new StockReserved(ORDER, MERCHANT, "wallet-1", "EUR", 600L, placed.getLines(), null, "T-1"));
     }
 
     @Test

@@ -20,8 +20,9 @@ record LostSpan(PaymentSystem system) {
             (1) API keys that were revoked and operators who were removed in that time work again: repeat that first. \
             Other changes to keys, operators, Stripe accounts and webhook endpoints are undone, too. \
             (2) Each card payment of that time has a work order of its own. Do not charge those payers again. \
+            Card captures and refunds come back from the provider by themselves. \
             (3) From your shop's records, send that time's withdrawals and account blocks again, then its deposits, stock receipts, \
-            wallet orders, captures, cancellations and refunds, all with their original numbers. \
+            wallet orders, wallet refunds and cancellations, all with their original numbers. Correct the stock for lost card orders. \
             (4) A work order that is open again may already be paid out. \
             (5) Import that time's bank statements again. Then close this work order with "Accept as is" (WRITE_OFF).""";
 

@@ -1,8 +1,10 @@
 package dev.paysaga.account.cards.domain;
 
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -12,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * that it cannot be posted twice.
  *
  * @param shown null if the provider's response cannot be understood
+ * @param repeated whether a later payment with the same order number has taken money
  */
 public record LostPayment(
-        String page, UUID orderId, String orderNo, @Nullable Snapshot shown) {
+        String page, UUID orderId, String orderNo, @Nullable Snapshot shown, boolean repeated) {
 
-    /** Whether the payer may have paid. A page that is still open is checked again when it changes. */
+    /** Whether the payer may have paid. */
     public boolean isPaid() {
-        return shown == null || shown.status() != Snapshot.Status.OPEN && shown.status() != Snapshot.Status.CLOSED;
+        return LostNumber.of(shown) == LostNumber.PAID;
     }
 
     /**
@@ -48,12 +51,28 @@ public record LostPayment(
         return EventIds.derive(orderId, "account", "PAYMENT_LOST/" + page, (int) setbacks);
     }
 
+    /** Its cause is the provider's status, UNREADABLE, or PAID_TWICE. */
+    public Subject subject() {
+        if (shown == null) {
+            return new Subject(orderId, orderNo, null, null, "UNREADABLE");
+        }
+        long amount = shown.captured() > 0 ? shown.captured() : shown.total();
+        return new Subject(
+                orderId,
+                orderNo,
+                shown.currency(),
+                amount,
+                repeated && isPaid() ? "PAID_TWICE" : shown.status().name());
+    }
+
     public String detail() {
         return "Order " + orderNo + " (" + orderId + ") has a card payment that was lost in a restore. "
                 + (shown == null
                         ? "Its state cannot be read: look up " + page + " in the provider's dashboard."
                         : state(shown))
-                + " Do not charge the payer again: placing this order again asks for a second payment."
+                + (repeated
+                        ? " Another payment with this number has taken money, too: refund or void this one in the dashboard."
+                        : " Do not charge the payer again. A new order with this number is canceled with ALREADY_PAID.")
                 + " If the order still exists and waits for a payment, cancel it."
                 + " This work order posts nothing, and \"Accept as is\" (WRITE_OFF) closes it. The money reaches the ledger through"
                 + " the provider's settlement source, so create one if there is none. After three days its lines become LINE_SUSPENDED"

@@ -62,6 +62,21 @@ public sealed interface ProviderCall {
     /** Releases the held amount. */
     record VoidHold(UUID id, String paymentRef) implements ProviderCall {}
 
-    /** Returns captured money. Snapshots show {@code id} as {@link Snapshot.Refund#callId()}. */
-    record Refund(UUID id, String paymentRef, long amount, String currency) implements ProviderCall {}
+    /**
+     * Returns captured money. Snapshots show {@code id} as {@link Snapshot.Refund#callId()}.
+     *
+     * @param refundNo for the provider to store, so that a refund which a restore has lost gets its number back
+     */
+    record Refund(
+            UUID id,
+            String paymentRef,
+            long amount,
+            String currency,
+            @Nullable String refundNo) implements ProviderCall {
+
+        /** Without a number. */
+        public Refund(UUID id, String paymentRef, long amount, String currency) {
+            this(id, paymentRef, amount, currency, null);
+        }
+    }
 }

@@ -200,6 +200,7 @@ public record Snapshot(
      * @param callId the call that made the refund; null if it was made elsewhere, such as in the provider's dashboard
      * @param failureReason the provider's own term, for display; likewise {@code pendingReason}
      * @param failureBalanceTransaction the line that returned the amount after a failure
+     * @param refundNo as its call sent it; null if the provider does not store it
      */
     public record Refund(
             String id,
@@ -209,7 +210,30 @@ public record Snapshot(
             @Nullable String failureReason,
             @Nullable String balanceTransaction,
             @Nullable String failureBalanceTransaction,
-            @Nullable String pendingReason) {
+            @Nullable String pendingReason,
+            @Nullable String refundNo) {
+
+        /** Without a number. */
+        public Refund(
+                String id,
+                @Nullable UUID callId,
+                long amount,
+                RefundStatus status,
+                @Nullable String failureReason,
+                @Nullable String balanceTransaction,
+                @Nullable String failureBalanceTransaction,
+                @Nullable String pendingReason) {
+            this(
+                    id,
+                    callId,
+                    amount,
+                    status,
+                    failureReason,
+                    balanceTransaction,
+                    failureBalanceTransaction,
+                    pendingReason,
+                    null);
+        }
 
         /** Without a pending reason. */
         public Refund(

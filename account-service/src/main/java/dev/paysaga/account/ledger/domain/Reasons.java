@@ -47,6 +47,12 @@ public final class Reasons {
     /** The provider refused the refund, because the payer has disputed the charge. */
     public static final String CHARGE_DISPUTED = "CHARGE_DISPUTED";
 
+    /** The payer has got money back that the operator who requested this refund did not know of. */
+    public static final String REFUNDED_ELSEWHERE = "REFUNDED_ELSEWHERE";
+
+    /** The order's number has a payment that a restore has lost, and that is held, processing or captured. */
+    public static final String ALREADY_PAID = "ALREADY_PAID";
+
     /** An operator ended a payment whose state at the provider did not fit. */
     public static final String PAYMENT_ABANDONED = "PAYMENT_ABANDONED";
 

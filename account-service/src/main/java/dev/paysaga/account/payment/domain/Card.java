@@ -1,15 +1,23 @@
 package dev.paysaga.account.payment.domain;
 
+import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderPayment;
+import dev.paysaga.events.PaymentBalanceChanged;
+import dev.paysaga.events.PendingRefund;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param review as last published; null if none was
  * @param mismatches how many PROVIDER_MISMATCH work orders it has had
  * @param processingSince when an inquiry first showed it as processing; null if none has
+ * @param promises what its balance needs beyond its refunds and disputes
+ * @param published its last PaymentBalanceChanged
+ * @param debt its last work order about a debt that is not in suspense
  * @param calls oldest first; stored in a table of their own
  */
 public record Card(
@@ -44,6 +55,9 @@ public record Card(
         @Nullable FraudReview review,
         int mismatches,
         @Nullable Instant processingSince,
+        Promises promises,
+        Published published,
+        Debt debt,
         List<CardCall> calls) {
 
     /** Stored by name. */
@@ -62,7 +76,7 @@ public record Card(
         MISMATCH_WRITTEN_OFF,
         /** PaymentProcessing was published. */
         PROCESSING,
-        /** It has had its REPAID_TWICE work order. */
+        /** Release 0.4.0 has opened its REPAID_TWICE work order, which {@link Debts} has not taken over yet. */
         REPAID_TWICE
     }
 
@@ -97,7 +111,94 @@ public record Card(
             @Nullable String reason,
             int version) {}
 
+    /**
+     * {@link dev.paysaga.events.PaymentBalance} explains the amounts.
+     *
+     * @param limits by the number of an operator's refund that may still be sent: the most that the payer may have got back with it
+     */
+    public record Promises(long promised, long unintended, Map<String, Long> limits) {
+
+        static final Promises NONE = new Promises(0, 0, Map.of());
+
+        public Promises {
+            limits = Map.copyOf(limits);
+        }
+
+        Promises with(long nextPromised, long nextUnintended) {
+            return new Promises(nextPromised, nextUnintended, limits);
+        }
+
+        /** @param limit null removes it */
+        Promises withLimit(String refundNo, @Nullable Long limit) {
+            var next = new HashMap<>(limits);
+            next.compute(refundNo, (number, old) -> limit);
+            return new Promises(promised, unintended, next);
+        }
+    }
+
+    /** @param pending the numbers of its pending refunds */
+    public record Published(
+            long taken,
+            long refunded,
+            long paidElsewhere,
+            long promised,
+            long unintended,
+            Set<String> pending,
+            int version) {
+
+        static final Published NONE = new Published(0, 0, 0, 0, 0, Set.of(), 0);
+
+        public Published {
+            pending = Set.copyOf(pending);
+        }
+
+        static Published of(PaymentBalanceChanged event) {
+            return new Published(
+                    event.getTaken(),
+                    event.getRefunded(),
+                    event.getPaidElsewhere(),
+                    event.getPromised(),
+                    event.getUnintended(),
+                    event.getPendingRefunds().stream()
+                            .map(PendingRefund::getRefundNo)
+                            .collect(Collectors.toSet()),
+                    event.getVersion());
+        }
+
+        /** Whether this tells the order all that the other would. */
+        boolean covers(Published other) {
+            return pending.containsAll(other.pending)
+                    && equals(new Published(
+                            other.taken,
+                            other.refunded,
+                            other.paidElsewhere,
+                            other.promised,
+                            other.unintended,
+                            pending,
+                            version));
+        }
+    }
+
+    /**
+     * @param number counts the payment's work orders about debts
+     * @param kind null once nothing is owed
+     * @param owedToPayer minor units; negative if the payer owes them
+     * @param open false once an operator has decided about this amount
+     */
+    public record Debt(int number, AccountWorkOrder.@Nullable Kind kind, long owedToPayer, boolean open) {
+
+        static final Debt NONE = new Debt(0, null, 0, false);
+
+        Debt closed() {
+            return new Debt(number, kind, owedToPayer, false);
+        }
+    }
+
     public Card {
+        // The rows of release 0.4.0 lack these three.
+        promises = Objects.requireNonNullElse(promises, Promises.NONE);
+        published = Objects.requireNonNullElse(published, Published.NONE);
+        debt = Objects.requireNonNullElse(debt, Debt.NONE);
         facts = Set.copyOf(facts);
         refundNos = Map.copyOf(refundNos);
         disputes = List.copyOf(disputes);
@@ -121,6 +222,9 @@ public record Card(
                 null,
                 0,
                 null,
+                Promises.NONE,
+                Published.NONE,
+                Debt.NONE,
                 List.of());
     }
 
@@ -140,11 +244,30 @@ public record Card(
                 review,
                 mismatches,
                 processingSince,
+                promises,
+                published,
+                debt,
                 next);
+    }
+
+    /** The names of the components that have their initial value, and need not be stored. */
+    public List<String> unusedParts() {
+        return Stream.of(
+                        promises.equals(Promises.NONE) ? "promises" : "",
+                        published.equals(Published.NONE) ? "published" : "",
+                        debt.equals(Debt.NONE) ? "debt" : "")
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     public boolean has(Fact fact) {
         return facts.contains(fact);
+    }
+
+    /** The merchant's number of the order, which the description ends with. */
+    public String orderNo() {
+        return description.substring(
+                Math.min(description.length(), ProviderCall.Start.describe("").length()));
     }
 
     boolean offersAnyMethod() {
@@ -167,6 +290,14 @@ public record Card(
 
     public boolean hasOpenDispute() {
         return snapshot != null && snapshot.disputes().stream().anyMatch(Snapshot.Dispute::open);
+    }
+
+    @Nullable
+    Dispute dispute(String id) {
+        return disputes.stream()
+                .filter(known -> known.disputeId().equals(id))
+                .findFirst()
+                .orElse(null);
     }
 
     boolean hasOpenReview() {

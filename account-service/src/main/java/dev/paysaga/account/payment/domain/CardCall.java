@@ -64,8 +64,12 @@ public record CardCall(
     }
 
     static CardCall planned(UUID orderId, Kind kind, String number, int generation, long amount, Instant at) {
+        return unsent(idOf(orderId, kind, number, generation), kind, number, generation, amount, at);
+    }
+
+    private static CardCall unsent(UUID id, Kind kind, String number, int generation, long amount, Instant at) {
         return new CardCall(
-                idOf(orderId, kind, number, generation),
+                id,
                 kind,
                 number,
                 generation,
@@ -123,6 +127,11 @@ public record CardCall(
     /** Is not sent again, but an earlier send may still take effect. */
     CardCall stopped() {
         return answered(State.UNKNOWN, true, null, trace);
+    }
+
+    /** Only for a call that was never sent. */
+    CardCall resized(long next) {
+        return unsent(id, kind, number, generation, next, plannedAt);
     }
 
     CardCall withWorkOrder() {

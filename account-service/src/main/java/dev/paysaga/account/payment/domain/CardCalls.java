@@ -52,13 +52,13 @@ public final class CardCalls {
      */
     public static Decision review(Payment payment, PaymentAccounts accounts, CallRules rules) {
         var change = new CardChange(payment, accounts);
-        boolean mismatch = change.facts.contains(Card.Fact.MISMATCH);
+        boolean mismatch = change.has(Card.Fact.MISMATCH);
         for (CardCall stored : change.openCalls()) {
             if (stored.state() == State.REFUSED || mismatch && stored.kind() != Kind.REFUND) {
                 continue;
             }
             boolean inDoubt = stored.state() == State.PLANNED && rules.predatesRestore(stored);
-            CardCall call = ReturnedDebits.withhold(inDoubt ? stored.sent(stored.plannedAt()) : stored, change);
+            CardCall call = RefundLimits.apply(inDoubt ? stored.sent(stored.plannedAt()) : stored, change);
             change.put(call);
             if (call.kind() != Kind.REFUND && rules.isSpent(call)) {
                 change.put(call.closed(false));
@@ -83,6 +83,16 @@ public final class CardCalls {
                         || call.kind() != Kind.REFUND
                         || call.number().equals(UnwantedCards.CANCEL))
                 .toList();
+    }
+
+    /** Declines a payment without a page if its order's number has taken money before a restore. */
+    public static Decision on(LostNumber number, Payment payment, PaymentAccounts accounts) {
+        var change = new CardChange(payment, accounts);
+        if (number == LostNumber.PAID && payment.status() == Payment.Status.CREATED) {
+            change.close(Kind.START, false);
+            change.decline(Payment.Status.FAILED, Reasons.ALREADY_PAID);
+        }
+        return change.decision();
     }
 
     /** When the next call may be sent, if all open calls are postponed. */
@@ -122,7 +132,7 @@ public final class CardCalls {
                 new ProviderCall.Close(
                         call.id(), Objects.requireNonNull(card.page()).reference());
             case VOID -> new ProviderCall.VoidHold(call.id(), paymentRef(card));
-            case REFUND -> new ProviderCall.Refund(call.id(), paymentRef(card), call.amount(), currency);
+            case REFUND -> new ProviderCall.Refund(call.id(), paymentRef(card), call.amount(), currency, call.number());
         };
     }
 
@@ -161,12 +171,11 @@ public final class CardCalls {
 
     private static void started(Outcome outcome, CardChange change) {
         if (outcome instanceof Outcome.Accepted accepted) {
-            change.close(Kind.START, true);
-            change.status = Payment.Status.AUTHORIZING;
-            change.page = new Card.Page(
+            change.become(Payment.Status.AUTHORIZING);
+            change.open(new Card.Page(
                     accepted.reference(),
-                    Objects.requireNonNull(accepted.nextAction()).url());
-            change.events.add(PaymentEvents.actionRequired(change.payment()));
+                    Objects.requireNonNull(accepted.nextAction()).url()));
+            change.publish(PaymentEvents.actionRequired(change.payment()));
         } else if (outcome instanceof Outcome.Refused refused) {
             change.close(Kind.START, false);
             change.decline(Payment.Status.FAILED, reason(refused));

@@ -4,6 +4,8 @@ import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.events.StockReserved;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,41 +24,32 @@ import org.jspecify.annotations.Nullable;
 /** Builds one {@link Decision} about a card payment. One snapshot can change the status, several refunds and calls together. */
 final class CardChange {
 
-    final Payment before;
-    final PaymentAccounts accounts;
-    final Terms terms;
-    final Set<Card.Fact> facts = EnumSet.noneOf(Card.Fact.class);
-    final Map<String, PaymentRefund> refunds = new LinkedHashMap<>();
-    final Map<String, String> refundNos;
-    final Map<String, Card.Dispute> disputes = new LinkedHashMap<>();
-    final List<Transfer> transfers = new ArrayList<>();
-    final List<SpecificRecord> events = new ArrayList<>();
-
-    Payment.Status status;
-
-    @Nullable
-    String reason;
-
-    Card.@Nullable Page page;
-    long captured;
-
-    @Nullable
-    Snapshot snapshot;
-
-    Card.@Nullable FraudReview review;
-    int mismatches;
-
-    @Nullable
-    Instant processingSince;
-
+    private final Payment before;
+    private final PaymentAccounts accounts;
+    private final Set<Card.Fact> facts = EnumSet.noneOf(Card.Fact.class);
+    private final Map<String, PaymentRefund> refunds = new LinkedHashMap<>();
+    private final Map<String, String> refundNos;
+    private final Map<String, Card.Dispute> disputes = new LinkedHashMap<>();
     private final Map<UUID, CardCall> calls = new LinkedHashMap<>();
+    private final List<Transfer> transfers = new ArrayList<>();
     private final List<AccountWorkOrder> workOrders = new ArrayList<>();
+    private final List<SpecificRecord> events = new ArrayList<>();
+    private Payment.Status status;
+    private @Nullable String reason;
+    private Card.@Nullable Page page;
+    private long captured;
+    private @Nullable Snapshot snapshot;
+    private Card.@Nullable FraudReview review;
+    private int mismatches;
+    private @Nullable Instant processingSince;
+    private Card.Promises promises;
+    private Card.Published published;
+    private Card.Debt debt;
 
     CardChange(Payment payment, PaymentAccounts accounts) {
         Card card = payment.requireCard();
         this.before = payment;
         this.accounts = accounts;
-        this.terms = payment.requireTerms();
         this.status = payment.status();
         this.reason = payment.reason();
         this.page = card.page();
@@ -65,6 +58,9 @@ final class CardChange {
         this.review = card.review();
         this.mismatches = card.mismatches();
         this.processingSince = card.processingSince();
+        this.promises = card.promises();
+        this.published = card.published();
+        this.debt = card.debt();
         this.refundNos = new HashMap<>(card.refundNos());
         facts.addAll(card.facts());
         payment.refunds().forEach(refund -> refunds.put(refund.refundNo(), refund));
@@ -73,24 +69,78 @@ final class CardChange {
     }
 
     /** Begins a payment that is not stored yet. */
-    static CardChange create(
-            UUID orderId, String merchantId, String currency, long amount, Card card, PaymentAccounts accounts) {
+    static CardChange create(StockReserved event, Card card, PaymentAccounts accounts) {
         Account merchant = accounts.merchant();
         UUID provider = card.providerAccountId();
+        String currency = event.getCurrency();
         var terms = new Terms(
                 provider == null ? Account.external(currency) : Account.clearing(provider, currency),
                 merchant == null ? null : merchant.key(),
                 currency,
-                amount);
+                event.getAmount(),
+                event.getOutTradeNo());
         var change = new CardChange(
-                new Payment(orderId, merchantId, Payment.Status.UNSEEN, terms, null, List.of(), 0, card), accounts);
-        change.status = Payment.Status.CREATED;
+                new Payment(
+                        event.getOrderId(),
+                        event.getMerchantId(),
+                        Payment.Status.UNSEEN,
+                        terms,
+                        null,
+                        List.of(),
+                        0,
+                        card),
+                accounts);
+        change.become(Payment.Status.CREATED);
         return change;
+    }
+
+    // ---- reading ----
+
+    Payment before() {
+        return before;
+    }
+
+    PaymentAccounts accounts() {
+        return accounts;
+    }
+
+    Terms terms() {
+        return before.requireTerms();
+    }
+
+    String merchantAccount() {
+        return Objects.requireNonNull(terms().merchantAccount(), "a started payment has a merchant's account");
+    }
+
+    Payment.Status status() {
+        return status;
+    }
+
+    @Nullable
+    String reason() {
+        return reason;
+    }
+
+    long captured() {
+        return captured;
+    }
+
+    /** The provider's part, as changed so far. */
+    Card card() {
+        return payment(before.version()).requireCard();
+    }
+
+    PaymentBalance balance() {
+        return payment(before.version()).balance();
+    }
+
+    boolean has(Card.Fact fact) {
+        return facts.contains(fact);
     }
 
     /** After OrderCanceled or PaymentDeclined, the merchant must not keep any money. */
     boolean isUnwanted() {
-        return reason != null || facts.contains(Card.Fact.CANCELED);
+        return reason != null || has(Card.Fact.CANCELED);
     }
 
     boolean isHeld() {
@@ -102,36 +152,123 @@ final class CardChange {
         return status == Payment.Status.AUTHORIZING || status == Payment.Status.PROCESSING;
     }
 
-    /** What disputes have taken and not returned, in minor units. */
-    long withdrawn() {
-        return disputes.values().stream().mapToLong(Card.Dispute::withdrawn).sum();
+    List<PaymentRefund> refunds() {
+        return List.copyOf(refunds.values());
     }
 
-    void publishIfWanted(SpecificRecord event) {
-        if (!isUnwanted()) {
-            events.add(event);
-        }
+    @Nullable
+    PaymentRefund refund(String refundNo) {
+        return refunds.get(refundNo);
     }
 
-    void decline(Payment.Status next, String because) {
-        status = next;
-        if (!isUnwanted()) {
-            reason = because;
-            events.add(PaymentEvents.declined(before, because));
-        }
+    /** The refund that has this id at the provider. */
+    @Nullable
+    PaymentRefund refundOf(Snapshot.Refund shown) {
+        return refunds.get(refundNos.get(shown.id()));
     }
 
-    String merchantAccount() {
-        return Objects.requireNonNull(terms.merchantAccount(), "a started payment has a merchant's account");
-    }
-
-    void put(PaymentRefund refund) {
-        refunds.put(refund.refundNo(), refund);
+    /** Whether the provider has shown the refund of this number. */
+    boolean isShown(String refundNo) {
+        return refundNos.containsValue(refundNo);
     }
 
     boolean hasPendingRefund() {
         return refunds.values().stream().anyMatch(refund -> refund.status() == PaymentRefund.Status.PENDING);
     }
+
+    // ---- status ----
+
+    /** @throws IllegalStateException unless {@link CardTransitions} has this change */
+    void become(Payment.Status next) {
+        if (!CardTransitions.allows(status, next)) {
+            throw new IllegalStateException(before + " is " + status + " and cannot become " + next);
+        }
+        status = next;
+    }
+
+    /** For a recovery, which skips the changes that published no event. */
+    void restore(Payment.Status last) {
+        status = last;
+    }
+
+    void open(Card.Page created) {
+        page = created;
+        close(CardCall.Kind.START, true);
+    }
+
+    void decline(Payment.Status next, String because) {
+        become(next);
+        if (!isUnwanted()) {
+            reason = because;
+            publish(PaymentEvents.declined(before, because));
+        }
+    }
+
+    void capture(long amount) {
+        captured = amount;
+        become(Payment.statusAfter(refunds(), amount));
+    }
+
+    // ---- what the provider has shown ----
+
+    void show(Snapshot shown) {
+        snapshot = shown;
+    }
+
+    void noteProcessing(Instant now) {
+        processingSince = Objects.requireNonNullElse(processingSince, now);
+    }
+
+    /** @return the number of the new mismatch */
+    int beginMismatch() {
+        facts.add(Card.Fact.MISMATCH);
+        facts.remove(Card.Fact.MISMATCH_WRITTEN_OFF);
+        return ++mismatches;
+    }
+
+    void add(Card.Fact fact) {
+        facts.add(fact);
+    }
+
+    void remove(Card.Fact fact) {
+        facts.remove(fact);
+    }
+
+    void put(Card.FraudReview next) {
+        review = next;
+    }
+
+    void put(Card.Dispute dispute) {
+        disputes.put(dispute.disputeId(), dispute);
+    }
+
+    // ---- refunds and debts ----
+
+    /** The status of a captured payment follows from its refunds. */
+    void put(PaymentRefund refund) {
+        refunds.put(refund.refundNo(), refund);
+        if (captured > 0) {
+            become(Payment.statusAfter(refunds(), captured));
+        }
+    }
+
+    void number(Snapshot.Refund shown, String refundNo) {
+        refundNos.put(shown.id(), refundNo);
+    }
+
+    void put(Card.Promises next) {
+        promises = next;
+    }
+
+    void put(Card.Published next) {
+        published = next;
+    }
+
+    void put(Card.Debt next) {
+        debt = next;
+    }
+
+    // ---- calls ----
 
     void put(CardCall call) {
         calls.put(call.id(), call);
@@ -164,10 +301,31 @@ final class CardChange {
         openCalls().stream().filter(call -> call.kind() == kind).forEach(call -> put(call.closed(achieved)));
     }
 
+    // ---- the decision ----
+
     /** Opens the work order, or resolves it if it has a resolution. */
     void put(AccountWorkOrder workOrder) {
         workOrders.add(workOrder);
-        events.add(workOrder.isOpen() ? workOrder.openedEvent() : workOrder.resolvedEvent());
+        publish(workOrder.isOpen() ? workOrder.openedEvent() : workOrder.resolvedEvent());
+    }
+
+    void post(Transfer transfer) {
+        transfers.add(transfer);
+    }
+
+    void publish(SpecificRecord event) {
+        events.add(event);
+    }
+
+    /** Before all events of this change so far. */
+    void publishFirst(SpecificRecord event) {
+        events.addFirst(event);
+    }
+
+    void publishIfWanted(SpecificRecord event) {
+        if (!isUnwanted()) {
+            publish(event);
+        }
     }
 
     /** The payment as changed so far. */
@@ -177,7 +335,6 @@ final class CardChange {
 
     private Payment payment(int version) {
         Card old = before.requireCard();
-        List<PaymentRefund> all = List.copyOf(refunds.values());
         var card = new Card(
                 old.providerAccountId(),
                 old.description(),
@@ -193,19 +350,19 @@ final class CardChange {
                 review,
                 mismatches,
                 processingSince,
+                promises,
+                published,
+                debt,
                 List.copyOf(calls.values()));
-        return new Payment(
-                before.orderId(),
-                before.merchantId(),
-                captured > 0 ? Payment.statusAfter(all, captured) : status,
-                terms,
-                reason,
-                all,
-                version,
-                card);
+        return new Payment(before.orderId(), before.merchantId(), status, terms(), reason, refunds(), version, card);
     }
 
     Decision decision() {
         return new Decision(payment(), accounts, transfers, workOrders, events);
+    }
+
+    /** For a recovery: the events were published before. */
+    Decision silentDecision() {
+        return new Decision(payment(), accounts, transfers, workOrders, List.of());
     }
 }

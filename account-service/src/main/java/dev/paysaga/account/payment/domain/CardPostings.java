@@ -12,7 +12,7 @@ final class CardPostings {
     private CardPostings() {}
 
     static void post(Snapshot shown, CardChange change) {
-        Snapshot last = change.before.requireCard().snapshot();
+        Snapshot last = change.before().requireCard().snapshot();
         if (last == null || last.captured() == 0) {
             charge(shown, change);
         }
@@ -21,10 +21,10 @@ final class CardPostings {
             boolean posted = last != null
                     && last.refunds().stream().anyMatch(old -> old.id().equals(refund.id()) && succeeded(old));
             if (posted != succeeded(refund)) {
-                change.transfers.add(PaymentTransfers.ofProvider(
+                change.post(PaymentTransfers.ofProvider(
                         posted ? Kind.REFUND_REVERSAL : Kind.REFUND,
-                        change.before,
-                        change.refundNos.get(refund.id()),
+                        change.before(),
+                        Objects.requireNonNull(change.refundOf(refund)).refundNo(),
                         refund.id(),
                         merchant,
                         posted ? refund.amount() : -refund.amount()));
@@ -32,9 +32,9 @@ final class CardPostings {
         }
         for (Snapshot.BalanceTransaction line : disputeTransactions(shown)) {
             if (last == null || !disputeTransactions(last).contains(line)) {
-                change.transfers.add(PaymentTransfers.ofProvider(
+                change.post(PaymentTransfers.ofProvider(
                         line.amount() < 0 ? Kind.CHARGEBACK : Kind.CHARGEBACK_REVERSAL,
-                        change.before,
+                        change.before(),
                         null,
                         line.id(),
                         merchant,
@@ -44,17 +44,16 @@ final class CardPostings {
     }
 
     private static void charge(Snapshot shown, CardChange change) {
-        Account merchant = change.accounts.requireMerchant();
+        Account merchant = change.accounts().requireMerchant();
         // An unwanted capture is refunded from the merchant's account, so it must not wait in suspense for a payout.
-        if (merchant.refusal() != null && !change.isUnwanted() && change.facts.add(Card.Fact.CAPTURE_SUSPENDED)) {
+        if (merchant.refusal() != null && !change.isUnwanted() && !change.has(Card.Fact.CAPTURE_SUSPENDED)) {
+            change.add(Card.Fact.CAPTURE_SUSPENDED);
             change.put(PaymentWorkOrders.captureSuspended(change.payment(), merchant));
         }
-        String credited = change.facts.contains(Card.Fact.CAPTURE_SUSPENDED)
-                ? Account.suspense(shown.currency())
-                : merchant.key();
-        change.transfers.add(PaymentTransfers.ofProvider(
+        String credited = change.has(Card.Fact.CAPTURE_SUSPENDED) ? Account.suspense(shown.currency()) : merchant.key();
+        change.post(PaymentTransfers.ofProvider(
                 Kind.CHARGE,
-                change.before,
+                change.before(),
                 null,
                 Objects.requireNonNull(shown.references().charge()),
                 credited,

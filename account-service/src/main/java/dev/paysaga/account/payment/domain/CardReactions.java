@@ -49,7 +49,7 @@ public final class CardReactions {
         if (change.isUnwanted() || payment.status().isCaptured()) {
             repeatResult(change);
         } else if (known != null && !known.open()) {
-            change.events.add(PaymentEvents.captureFailed(payment, known));
+            change.publish(PaymentEvents.captureFailed(payment, known));
         } else if (payment.status() != Payment.Status.CAPTURING) {
             capture(event, change, context);
         }
@@ -62,18 +62,19 @@ public final class CardReactions {
         if (!payment.status().isCaptured() || change.isUnwanted()) {
             throw new ImpossibleTransition(payment, event);
         }
-        change.facts.add(Card.Fact.CONFIRMED);
+        change.add(Card.Fact.CONFIRMED);
         return change.decision();
     }
 
     /** The payment is unwanted from now on; see {@link UnwantedCards}. */
     public static Decision on(OrderCanceled event, Payment payment, PaymentAccounts accounts) {
         var change = new CardChange(payment, accounts);
-        if (change.facts.contains(Card.Fact.CONFIRMED)) {
+        if (change.has(Card.Fact.CONFIRMED)) {
             throw new ImpossibleTransition(payment, event);
         }
         UnwantedCards.cancel(change);
-        if (change.facts.contains(Card.Fact.VOIDED) || UnwantedCards.isUndone(change)) {
+        Debts.follow(change);
+        if (change.has(Card.Fact.VOIDED) || UnwantedCards.isUndone(change)) {
             UnwantedCards.publishVoided(change);
         }
         return change.decision();
@@ -88,9 +89,9 @@ public final class CardReactions {
         String refusal = merchant == null ? Reasons.UNKNOWN_MERCHANT_ACCOUNT : merchant.refusal();
         if (refusal != null) {
             change.decline(Payment.Status.FAILED, refusal);
-        } else if (change.terms.isFree()) {
-            change.status = Payment.Status.AUTHORIZED;
-            change.events.add(PaymentEvents.authorized(change.payment()));
+        } else if (change.terms().isFree()) {
+            change.become(Payment.Status.AUTHORIZED);
+            change.publish(PaymentEvents.authorized(change.payment()));
         } else if (context.providerAccountId() == null) {
             change.decline(Payment.Status.FAILED, Reasons.NO_PROVIDER_ACCOUNT);
         } else {
@@ -104,32 +105,31 @@ public final class CardReactions {
                 event.getOutTradeNo(), event.getOrderId().toString());
         OrderPayment terms = Objects.requireNonNull(event.getPayment());
         Card card = Card.of(providerAccountId, ProviderCall.Start.describe(name), terms);
-        return CardChange.create(
-                event.getOrderId(), event.getMerchantId(), event.getCurrency(), event.getAmount(), card, accounts);
+        return CardChange.create(event, card, accounts);
     }
 
     private static void capture(CaptureRequested event, CardChange change, CardContext context) {
-        Terms terms = change.terms;
-        if (change.status != Payment.Status.AUTHORIZED
+        Terms terms = change.terms();
+        if (change.status() != Payment.Status.AUTHORIZED
                 || !event.getCurrency().equals(terms.currency())
                 || event.getAmount() > terms.amount()
                 || event.getAmount() < Math.min(1, terms.amount())) {
-            throw new ImpossibleTransition(change.before, event);
+            throw new ImpossibleTransition(change.before(), event);
         }
         if (terms.isFree()) {
-            change.status = Payment.Status.CAPTURED;
-            change.events.add(PaymentEvents.captured(change.before));
+            change.become(Payment.Status.CAPTURED);
+            change.publish(PaymentEvents.captured(change.before()));
         } else {
-            change.status = Payment.Status.CAPTURING;
+            change.become(Payment.Status.CAPTURING);
             change.plan(CardCall.Kind.CAPTURE, event.getCaptureNo(), event.getAmount(), context.at());
         }
     }
 
     private static void repeatResult(CardChange change) {
-        if (change.reason != null) {
-            change.events.add(PaymentEvents.declined(change.before, change.reason));
-        } else if (change.status.isCaptured()) {
-            change.publishIfWanted(PaymentEvents.captured(change.before));
+        if (change.reason() != null) {
+            change.publish(PaymentEvents.declined(change.before(), change.reason()));
+        } else if (change.status().isCaptured()) {
+            change.publishIfWanted(PaymentEvents.captured(change.before()));
         }
     }
 }

@@ -11,60 +11,86 @@ import dev.paysaga.saga.ImpossibleTransition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides about the refunds of a card payment: PENDING until a snapshot shows the result. COMPLETED can still become FAILED, which is
- * final. A refund at the provider that belongs to no pending or completed one is an outside refund.
+ * final. A refund at the provider that its order has not requested is reported to the order. It was made in the dashboard, or a restore
+ * has lost its request.
  */
 final class CardRefunds {
 
     /** Begins the numbers of refunds that the merchant did not request here. */
     static final String UNREQUESTED = "~";
 
+    /** A refund that fails for one of these would have repeated another, so nothing stays owed. */
+    private static final Set<String> REDUNDANT = Set.of(Reasons.REFUND_EXCEEDS_CAPTURED, Reasons.REFUNDED_ELSEWHERE);
+
     private CardRefunds() {}
 
     /** Plans the refund, once per refundNo. */
     public static Decision on(RefundRequested event, Payment payment, PaymentAccounts accounts, CardContext context) {
         var change = new CardChange(payment, accounts);
-        PaymentRefund refund = change.refunds.get(event.getRefundNo());
+        String refundNo = event.getRefundNo();
+        PaymentRefund known = change.refund(refundNo);
+        boolean adopted =
+                known != null && !isRequested(known, change) && (known.isClaimed() || change.isShown(refundNo));
+        boolean differs = known != null && known.amount() != event.getAmount();
         if (!payment.status().isCaptured()
                 || change.isUnwanted()
                 || event.getAmount() <= 0
-                || event.getRefundNo().startsWith(UNREQUESTED)
-                || !event.getCurrency().equals(change.terms.currency())
-                || refund != null && refund.amount() != event.getAmount()) {
+                || refundNo.startsWith(UNREQUESTED)
+                || !event.getCurrency().equals(change.terms().currency())
+                || differs && !adopted) {
             throw new ImpossibleTransition(payment, event);
         }
-        if (refund == null) {
-            refund = plan(event, change, context);
-            change.put(refund);
+        if (differs) {
+            return change.decision(); // the provider's refund stands under this number, and is reported to the order
         }
+        if (known == null) {
+            plan(event, change, context);
+        } else if (adopted) {
+            change.put(change.plan(CardCall.Kind.REFUND, refundNo, known.amount(), context.at())
+                    .closed(true));
+            change.put(PaymentRefund.pending(refundNo, known.amount(), event.getRestock())
+                    .decided(known.status(), known.reason()));
+        }
+        PaymentRefund refund = Objects.requireNonNull(change.refund(refundNo));
         if (refund.status() != PENDING) {
-            change.events.add(PaymentEvents.answer(refund, payment));
+            change.publish(PaymentEvents.answer(refund, payment));
         }
+        Debts.follow(change);
         return change.decision();
     }
 
-    private static PaymentRefund plan(RefundRequested event, CardChange change, CardContext context) {
+    private static void plan(RefundRequested event, CardChange change, CardContext context) {
         var refund = PaymentRefund.pending(event.getRefundNo(), event.getAmount(), event.getRestock());
-        UUID callId = callId(change.before, refund.refundNo());
-        if (change.snapshot != null
-                && change.snapshot.refunds().stream().anyMatch(shown -> callId.equals(shown.callId()))) {
+        UUID callId = callId(change.before(), refund.refundNo());
+        Snapshot.Refund sentBefore = shown(change)
+                .filter(shown -> callId.equals(shown.callId()))
+                .findFirst()
+                .orElse(null);
+        if (sentBefore != null && sentBefore.status() != Snapshot.RefundStatus.FAILED) {
             // Sending it would pay it twice, and failing it would make the merchant repeat it.
             throw new ImpossibleTransition("its posting as an outside refund", "refund " + refund.refundNo());
         }
-        // The order and the provider limit the sum. After a restore, the refunds here may be stale and this one already
-        // paid.
-        if (refund.amount() > change.captured) {
-            return refund.exceedsCaptured();
+        if (sentBefore != null) {
+            change.put(refund.decided(FAILED, Reasons.PROVIDER_REFUSED));
+        } else if (refund.amount() > change.captured()) {
+            change.put(refund.exceedsCaptured());
+        } else {
+            // RefundLimits checks the sum after an inquiry. After a restore, the refunds here may be stale and this one
+            // paid.
+            change.put(refund);
+            change.put(change.card().promises().withLimit(refund.refundNo(), event.getMostReturned()));
+            change.plan(CardCall.Kind.REFUND, refund.refundNo(), refund.amount(), context.at());
         }
-        change.plan(CardCall.Kind.REFUND, refund.refundNo(), refund.amount(), context.at());
-        return refund;
     }
 
-    /** Fails the refunds that the provider refused or an operator gave up, unless the provider shows them. */
+    /** Fails the refunds that were refused or given up, unless the provider shows them. */
     static void failRefused(Snapshot snapshot, CardChange change) {
         for (CardCall call : change.openCalls()) {
             if (call.kind() == CardCall.Kind.REFUND
@@ -75,97 +101,148 @@ final class CardRefunds {
         }
     }
 
-    /** Failures come first, so that the order never counts more than was captured. */
+    /** Failures come first. The order then never counts more than was captured, and a new refund counts as their replacement. */
     static void apply(Snapshot snapshot, CardChange change) {
+        for (Snapshot.Refund shown : snapshot.refunds()) {
+            if (shown.status() == Snapshot.RefundStatus.FAILED) {
+                fail(assign(shown, change), Reasons.PROVIDER_REFUSED, change);
+            }
+        }
         snapshot.refunds().forEach(shown -> assign(shown, change));
-        shownAs(Snapshot.RefundStatus.FAILED, change)
-                .forEach(refund -> fail(refund.refundNo(), Reasons.PROVIDER_REFUSED, change));
-        for (PaymentRefund refund : unreported(change)) {
+        for (PaymentRefund refund : succeeded(change)) {
             PaymentRefund completed = refund.decided(COMPLETED, null);
             change.put(completed);
             change.publishIfWanted(
-                    isRequested(refund)
-                            ? PaymentEvents.answer(completed, change.before)
-                            : PaymentEvents.reported(refund, change.before));
+                    isRequested(refund, change)
+                            ? PaymentEvents.answer(completed, change.before())
+                            : PaymentEvents.reported(refund, change.before()));
         }
     }
 
-    /** The pending refunds that the order waits for: all but outside refunds. */
+    /** The pending refunds that the order waits for, because it has caused them. */
     static Stream<PaymentRefund> pendingOwn(CardChange change) {
-        return change.refunds.values().stream()
-                .filter(refund -> refund.status() == PENDING
-                        && (isRequested(refund) || refund.refundNo().equals(UnwantedCards.CANCEL)));
+        return pending(change)
+                .filter(refund ->
+                        isRequested(refund, change) || refund.refundNo().equals(UnwantedCards.CANCEL));
+    }
+
+    /** The pending refunds that a paid order knows only from PaymentBalanceChanged. */
+    static List<PaymentRefund> pendingUnrequested(CardChange change) {
+        return change.has(Card.Fact.CONFIRMED)
+                ? pending(change).filter(refund -> !isRequested(refund, change)).toList()
+                : List.of();
     }
 
     static boolean hasUnreported(CardChange change) {
-        return !unreported(change).isEmpty();
+        Set<String> published = change.card().published().pending();
+        return !succeeded(change).isEmpty()
+                || pendingUnrequested(change).stream().anyMatch(refund -> !published.contains(refund.refundNo()));
     }
 
-    /** An outside refund waits for OrderConfirmed: on its other topic it could overtake PaymentCaptured. */
-    private static List<PaymentRefund> unreported(CardChange change) {
-        boolean decided = change.facts.contains(Card.Fact.CONFIRMED) || change.isUnwanted();
-        return shownAs(Snapshot.RefundStatus.SUCCEEDED, change).stream()
-                .filter(refund -> refund.status() == PENDING && (decided || isRequested(refund)))
+    private static Stream<PaymentRefund> pending(CardChange change) {
+        return change.refunds().stream().filter(refund -> refund.status() == PENDING);
+    }
+
+    /** Those still to be completed. An unrequested one waits for OrderConfirmed: on its other topic it could overtake PaymentCaptured. */
+    private static List<PaymentRefund> succeeded(CardChange change) {
+        boolean decided = change.has(Card.Fact.CONFIRMED) || change.isUnwanted();
+        return shown(change)
+                .filter(shown -> shown.status() == Snapshot.RefundStatus.SUCCEEDED)
+                .map(shown -> Objects.requireNonNull(change.refundOf(shown)))
+                .filter(refund -> refund.status() == PENDING && (decided || isRequested(refund, change)))
                 .toList();
     }
 
-    private static List<PaymentRefund> shownAs(Snapshot.RefundStatus status, CardChange change) {
-        return change.snapshot == null
-                ? List.of()
-                : change.snapshot.refunds().stream()
-                        .filter(shown -> shown.status() == status)
-                        .map(shown -> Objects.requireNonNull(change.refunds.get(change.refundNos.get(shown.id()))))
-                        .toList();
+    private static Stream<Snapshot.Refund> shown(CardChange change) {
+        return change.card().snapshot() instanceof Snapshot last ? last.refunds().stream() : Stream.empty();
     }
 
-    /** Gives a refund its number when it first appears, and a new one if it goes on after an operator has failed it. */
-    private static void assign(Snapshot.Refund shown, CardChange change) {
-        PaymentRefund known = change.refunds.get(change.refundNos.get(shown.id()));
-        if (known != null && (known.status() != FAILED || shown.status() == Snapshot.RefundStatus.FAILED)) {
-            return;
+    /**
+     * Gives a refund its number when it first appears, and a new one if it goes on after an operator has failed it.
+     *
+     * @return the number
+     */
+    private static String assign(Snapshot.Refund shown, CardChange change) {
+        boolean failed = shown.status() == Snapshot.RefundStatus.FAILED;
+        if (change.refundOf(shown) instanceof PaymentRefund known && (known.status() != FAILED || failed)) {
+            return known.refundNo();
         }
-        Optional<String> requested = requestedAs(shown, change.before);
         String outside = UNREQUESTED + shown.id();
-        String number = requested
-                .filter(own -> !change.refunds.containsKey(outside) && fits(shown, own, change))
-                .orElse(outside);
-        change.refundNos.put(shown.id(), number);
-        change.refunds.putIfAbsent(number, PaymentRefund.pending(number, shown.amount(), List.of()));
-        requested.ifPresent(own -> closeCall(own, true, change));
+        String own = requestedAs(shown, change.before()).orElse(null);
+        PaymentRefund requested = own == null ? null : change.refund(own);
+        boolean takesNumber =
+                own != null && change.refund(outside) == null && !change.isShown(own) && fits(shown, requested);
+        String number = takesNumber ? Objects.requireNonNull(own) : outside;
+        if (!(change.refund(number) instanceof PaymentRefund same && same.amount() == shown.amount())) {
+            if (!failed && requested != null && requested.status() == FAILED) {
+                Debts.noteUnintended(shown.amount(), change);
+            }
+            change.put(PaymentRefund.pending(number, shown.amount(), List.of()));
+        }
+        change.number(shown, number);
+        if (failed
+                && !takesNumber
+                && requested != null
+                && requested.status() == PENDING
+                && !change.isShown(requested.refundNo())) {
+            fail(requested.refundNo(), Reasons.PROVIDER_REFUSED, change); // a lost refund has used up its key
+        } else if (own != null) {
+            closeCall(own, true, change);
+        }
+        return number;
     }
 
-    private static boolean fits(Snapshot.Refund shown, String refundNo, CardChange change) {
-        PaymentRefund own = change.refunds.get(refundNo);
-        return own == null
-                || !change.refundNos.containsValue(refundNo)
-                        && own.amount() == shown.amount()
-                        && (own.isClaimed() || shown.status() == Snapshot.RefundStatus.FAILED);
+    /**
+     * Whether the provider's refund is the one with its number. A lost refund is adopted, even in place of a request for another amount.
+     *
+     * @param own null if a restore has lost it
+     */
+    private static boolean fits(Snapshot.Refund shown, @Nullable PaymentRefund own) {
+        boolean sameAmount = own != null && own.amount() == shown.amount();
+        return shown.status() == Snapshot.RefundStatus.FAILED
+                ? sameAmount
+                : own == null || own.status() == PENDING || sameAmount && own.isClaimed();
     }
 
-    /** The number whose call made this refund. The call itself may have been lost in a restore. */
+    /** The number whose call made this refund. Dashboard users can edit the number at the provider, so the call's key must confirm it. */
     static Optional<String> requestedAs(Snapshot.Refund shown, Payment payment) {
-        return Stream.concat(payment.refunds().stream().map(PaymentRefund::refundNo), Stream.of(UnwantedCards.CANCEL))
+        return Stream.concat(
+                        payment.refunds().stream().map(PaymentRefund::refundNo),
+                        Stream.concat(Stream.of(UnwantedCards.CANCEL), Stream.ofNullable(shown.refundNo())))
                 .filter(number -> callId(payment, number).equals(shown.callId()))
                 .findFirst();
     }
 
-    static void fail(String refundNo, String reason, CardChange change) {
-        PaymentRefund refund = Objects.requireNonNull(change.refunds.get(refundNo));
-        if (refund.status() != FAILED) {
-            PaymentRefund failed = refund.decided(FAILED, reason);
-            change.put(failed);
-            closeCall(refundNo, false, change);
-            if (isRequested(refund) || refund.status() == COMPLETED) {
-                change.publishIfWanted(PaymentEvents.answer(failed, change.payment()));
-            }
+    private static void fail(String refundNo, String reason, CardChange change) {
+        PaymentRefund refund = Objects.requireNonNull(change.refund(refundNo));
+        if (refund.status() == FAILED) {
+            return;
+        }
+        if (!REDUNDANT.contains(reason)) {
+            Debts.keepPromise(refund, change);
+        }
+        PaymentRefund failed = markFailed(refund, reason, change);
+        if (isRequested(refund, change)
+                || refund.status() == COMPLETED
+                || change.card().published().pending().contains(refundNo)) {
+            change.publishIfWanted(PaymentEvents.answer(failed, change.payment()));
         }
     }
 
+    static PaymentRefund markFailed(PaymentRefund refund, String reason, CardChange change) {
+        PaymentRefund failed = refund.decided(FAILED, reason);
+        change.put(failed);
+        closeCall(refund.refundNo(), false, change);
+        return failed;
+    }
+
     static void closeCall(String refundNo, boolean achieved, CardChange change) {
+        change.put(change.card().promises().withLimit(refundNo, null));
         change.call(CardCall.Kind.REFUND, refundNo).filter(CardCall::open).ifPresent(call -> {
             change.put(call.closed(achieved));
             if (call.reported()) {
-                change.put(CardWorkOrders.refundUnknown(change.before, call).settled("the refund's outcome is known"));
+                change.put(
+                        CardWorkOrders.refundUnknown(change.before(), call).settled("the refund's outcome is known"));
             }
         });
     }
@@ -174,7 +251,11 @@ final class CardRefunds {
         return CardCall.idOf(payment.orderId(), CardCall.Kind.REFUND, refundNo, 0);
     }
 
-    private static boolean isRequested(PaymentRefund refund) {
-        return !refund.refundNo().startsWith(UNREQUESTED);
+    /** Whether the order has asked for this amount under this number, and so waits for the answer. */
+    private static boolean isRequested(PaymentRefund refund, CardChange change) {
+        return !refund.refundNo().startsWith(UNREQUESTED)
+                && change.call(CardCall.Kind.REFUND, refund.refundNo())
+                        .filter(call -> call.amount() == refund.amount())
+                        .isPresent();
     }
 }

@@ -16,8 +16,9 @@ public final class CardReviews {
 
     /** Call it after the snapshot's other events, which share a topic with this one. */
     static void apply(Snapshot shown, CardChange change) {
-        Card.FraudReview known = change.review;
-        Snapshot.Review next = shown.review() == null ? omitted(shown, change.before.requireCard()) : shown.review();
+        Card.FraudReview known = change.card().review();
+        Snapshot.Review next =
+                shown.review() == null ? omitted(shown, change.before().requireCard()) : shown.review();
         if (next == null
                 || known != null
                         && known.reviewId().equals(next.id())
@@ -26,11 +27,13 @@ public final class CardReviews {
         }
         var review =
                 new Card.FraudReview(next.id(), next.status(), next.reason(), known == null ? 1 : known.version() + 1);
-        change.review = review;
+        change.put(review);
         // The order must not look safe in between: a warning precedes the authorization, an approval follows a dispute.
-        change.events.add(
-                next.status() == ReviewStatus.APPROVED ? change.events.size() : 0,
-                PaymentEvents.reviewed(change.before, review));
+        if (next.status() == ReviewStatus.APPROVED) {
+            change.publish(PaymentEvents.reviewed(change.before(), review));
+        } else {
+            change.publishFirst(PaymentEvents.reviewed(change.before(), review));
+        }
     }
 
     /** A review that the provider no longer shows is closed. It was approved, unless the money went back meanwhile. */

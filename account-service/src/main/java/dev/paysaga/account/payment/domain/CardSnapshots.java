@@ -7,9 +7,9 @@ import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.Payment.Status;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides about the result of an inquiry. Postings are the difference between two snapshots, events the difference between the
@@ -40,14 +40,17 @@ public final class CardSnapshots {
             } else if (!change.isUnwanted()
                     && SnapshotCheck.captureBeforeLostRefund(snapshot, payment).orElse(null)
                             instanceof Snapshot capture) {
-                change.snapshot = capture;
+                change.show(capture);
                 settleCalls(capture.status(), change);
                 captured(capture, change);
                 CardReviews.apply(capture, change);
             }
-            return mismatch(contradiction.get(), change);
+            return mismatch(contradiction.get(), SnapshotCheck.cause(snapshot, payment, now), change);
         }
-        change.snapshot = snapshot;
+        boolean hadWorkOrder = change.has(Fact.MISMATCH) && !change.has(Fact.MISMATCH_WRITTEN_OFF);
+        change.remove(Fact.MISMATCH);
+        change.remove(Fact.MISMATCH_WRITTEN_OFF);
+        change.show(snapshot);
         settleCalls(snapshot.status(), change);
         switch (snapshot.status()) {
             case OPEN -> {}
@@ -59,39 +62,40 @@ public final class CardSnapshots {
         if (change.isUnwanted()) {
             UnwantedCards.undo(snapshot, change, now, debitRefundDelay);
         }
+        Debts.follow(change);
         CardReviews.apply(snapshot, change);
-        if (change.facts.remove(Fact.MISMATCH) && !change.facts.remove(Fact.MISMATCH_WRITTEN_OFF)) {
-            change.put(
-                    CardWorkOrders.mismatch(payment, change.mismatches, "").settled("the provider's state fits again"));
+        if (hadWorkOrder) {
+            change.put(CardWorkOrders.mismatch(payment, change.card().mismatches(), "", null)
+                    .settled("the provider's state fits again"));
         }
         return change.decision();
     }
 
     /** The provider's response cannot be understood. No money moves until one fits. */
     public static Decision mismatch(String what, Payment payment, PaymentAccounts accounts) {
-        return mismatch(what, new CardChange(payment, accounts));
+        return mismatch(what, null, new CardChange(payment, accounts));
     }
 
     private static void applyFittingPart(Snapshot shown, CardChange change) {
         CardRefunds.failRefused(shown, change);
-        SnapshotCheck.fittingPart(shown, change.before).ifPresent(fitting -> {
-            change.snapshot = fitting;
+        SnapshotCheck.fittingPart(shown, change.before()).ifPresent(fitting -> {
+            change.show(fitting);
             CardRefunds.apply(fitting, change);
             post(fitting, change);
         });
         CardReviews.apply(shown, change);
-        if (change.facts.contains(Fact.VOIDED)) {
+        if (change.has(Fact.VOIDED)) {
             UnwantedCards.suspendUnrefunded(change);
         }
+        Debts.follow(change);
     }
 
-    private static Decision mismatch(String what, CardChange change) {
+    private static Decision mismatch(String what, @Nullable String cause, CardChange change) {
         boolean orderWaits = !change.openCalls().isEmpty()
                 || CardRefunds.pendingOwn(change).findAny().isPresent()
-                || change.facts.contains(Fact.CANCELED) && !change.facts.contains(Fact.VOIDED);
-        if (change.facts.add(Fact.MISMATCH) || orderWaits && change.facts.remove(Fact.MISMATCH_WRITTEN_OFF)) {
-            change.mismatches++;
-            change.put(CardWorkOrders.mismatch(change.before, change.mismatches, what));
+                || change.has(Fact.CANCELED) && !change.has(Fact.VOIDED);
+        if (!change.has(Fact.MISMATCH) || orderWaits && change.has(Fact.MISMATCH_WRITTEN_OFF)) {
+            change.put(CardWorkOrders.mismatch(change.before(), change.beginMismatch(), what, cause));
         }
         return change.decision();
     }
@@ -115,20 +119,21 @@ public final class CardSnapshots {
 
     /** A held payment keeps its status: its capture is processing. A canceled order gets the event too, because it must wait. */
     private static void processing(CardChange change, Instant now) {
-        change.processingSince = Objects.requireNonNullElse(change.processingSince, now);
+        change.noteProcessing(now);
         if (!change.isHeld()) {
-            change.status = Status.PROCESSING;
+            change.become(Status.PROCESSING);
             // After a decline, the event waits for OrderCanceled: on its other topic it could overtake PaymentDeclined.
-            boolean inTurn = change.reason == null || change.facts.contains(Fact.CANCELED);
-            if (inTurn && change.facts.add(Fact.PROCESSING)) {
-                change.events.add(PaymentEvents.processing(change.before));
+            boolean inTurn = change.reason() == null || change.has(Fact.CANCELED);
+            if (inTurn && !change.has(Fact.PROCESSING)) {
+                change.add(Fact.PROCESSING);
+                change.publish(PaymentEvents.processing(change.before()));
             }
         }
     }
 
     private static void held(CardChange change, Instant now) {
         if (!change.isHeld()) {
-            change.status = Status.AUTHORIZED;
+            change.become(Status.AUTHORIZED);
             change.publishIfWanted(PaymentEvents.authorized(change.payment()));
         }
         for (CardCall call : change.openCalls()) {
@@ -137,8 +142,8 @@ public final class CardSnapshots {
             }
             if (call.generation() == 0) {
                 change.put(call.closed(false));
-                change.status = Status.AUTHORIZED;
-                change.events.add(PaymentEvents.captureFailed(change.before, call));
+                change.become(Status.AUTHORIZED);
+                change.publish(PaymentEvents.captureFailed(change.before(), call));
             } else {
                 // An earlier generation may still execute. Only ending the hold decides that race.
                 change.plan(Kind.VOID, "", 0, now);
@@ -149,8 +154,8 @@ public final class CardSnapshots {
     private static void closed(Snapshot snapshot, CardChange change) {
         if (change.isUndecided()) {
             // Without callbacks, a debit can fail before any inquiry has shown it as processing.
-            boolean failed = change.status == Status.PROCESSING
-                    || change.before.requireCard().offersAnyMethod()
+            boolean failed = change.status() == Status.PROCESSING
+                    || change.before().requireCard().offersAnyMethod()
                             && snapshot.payer() != null
                             && snapshot.declineCode() != null;
             change.decline(
@@ -164,8 +169,8 @@ public final class CardSnapshots {
     }
 
     private static void captured(Snapshot snapshot, CardChange change) {
-        if (change.captured == 0) {
-            change.captured = snapshot.captured();
+        if (change.captured() == 0) {
+            change.capture(snapshot.captured());
             change.publishIfWanted(PaymentEvents.captured(change.payment()));
         }
         CardRefunds.failRefused(snapshot, change);
@@ -176,18 +181,17 @@ public final class CardSnapshots {
     private static void post(Snapshot snapshot, CardChange change) {
         snapshot.disputes().forEach(dispute -> disputed(dispute, change));
         CardPostings.post(snapshot, change);
-        ReturnedDebits.report(change);
     }
 
     private static void disputed(Snapshot.Dispute shown, CardChange change) {
         IntFunction<Card.Dispute> inVersion = version -> new Card.Dispute(
                 shown.id(), shown.status(), shown.amount(), shown.withdrawn(), shown.dueBy(), version, shown.open());
-        Card.Dispute known = change.disputes.get(shown.id());
+        Card.Dispute known = change.card().dispute(shown.id());
         int version = known == null ? 0 : known.version();
         if (!inVersion.apply(version).equals(known)) {
             Card.Dispute next = inVersion.apply(version + 1);
-            change.disputes.put(shown.id(), next);
-            change.events.add(PaymentEvents.disputed(change.before, next));
+            change.put(next);
+            change.publish(PaymentEvents.disputed(change.before(), next));
         }
     }
 }

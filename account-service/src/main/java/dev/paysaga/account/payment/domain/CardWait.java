@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.ResolveWorkOrder;
+import java.util.List;
 import org.apache.avro.specific.SpecificRecord;
 
 /** What a card payment waits for, and so when to inquire about it without a hint. */
@@ -46,6 +47,13 @@ public enum CardWait {
         return payment.status() == Payment.Status.AUTHORIZED || change.hasPendingRefund() || incomplete
                 ? IDLE
                 : NOTHING;
+    }
+
+    /** Whether only an operator or the provider can end the wait, so that frequent inquiries would gain nothing. */
+    public static boolean awaitsOperator(Payment payment) {
+        Card card = payment.requireCard();
+        List<CardCall> open = card.openCalls();
+        return card.has(Card.Fact.MISMATCH) || !open.isEmpty() && open.stream().allMatch(CardCall::reported);
     }
 
     /** Whether to inquire right after this event. A cancellation brings back the work order of an overdue payment. */

@@ -1,27 +1,28 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
-import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.saga.ImpossibleTransition;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The work orders that only card payments have, and their resolutions. */
 public final class CardWorkOrders {
 
     private CardWorkOrders() {}
 
-    static AccountWorkOrder mismatch(Payment payment, int number, String what) {
+    static AccountWorkOrder mismatch(Payment payment, int number, String what, @Nullable String cause) {
         return withoutMoney(
                 Kind.PROVIDER_MISMATCH,
                 payment,
                 String.valueOf(number),
+                PaymentWorkOrders.subject(payment, payment.requireTerms().amount(), cause),
                 "The provider's state of order " + payment.orderId() + " cannot be applied: " + what
                         + ". Until it fits, nothing is sent, and only chargebacks and requested refunds are posted; this work order then closes automatically."
                         + " Check the payment in the provider's dashboard. WRITE_OFF closes the work order and changes nothing."
@@ -35,6 +36,7 @@ public final class CardWorkOrders {
                 Kind.REFUND_UNKNOWN,
                 payment,
                 call.number(),
+                PaymentWorkOrders.subject(payment, call.amount(), null),
                 "The provider neither shows nor refused refund " + call.number() + " of "
                         + Amounts.format(call.amount(), payment.requireTerms().currency()) + " for order "
                         + payment.orderId()
@@ -49,11 +51,11 @@ public final class CardWorkOrders {
                 refund,
                 "Order " + payment.orderId()
                         + " was canceled, but the provider captured its payment and did not refund it. The money is in"
-                        + " suspense. PAY_OUT records that the payer was paid elsewhere. RETURN gives it back to the merchant: use it after"
-                        + " a refund in the provider's dashboard or a chargeback, which debit the merchant.");
+                        + " suspense. PAY_OUT records that the payer was paid elsewhere. After a refund in the provider's dashboard or a"
+                        + " chargeback, which debit the merchant, that amount is returned to the merchant automatically.");
     }
 
-    static AccountWorkOrder withoutMoney(Kind kind, Payment payment, String number, String detail) {
+    static AccountWorkOrder withoutMoney(Kind kind, Payment payment, String number, Subject subject, String detail) {
         return new AccountWorkOrder(
                 AccountWorkOrder.idOf(kind, payment.orderId(), number),
                 kind,
@@ -63,7 +65,8 @@ public final class CardWorkOrders {
                 null,
                 0,
                 detail,
-                null);
+                null,
+                subject);
     }
 
     /**
@@ -73,13 +76,19 @@ public final class CardWorkOrders {
      * @return 0 for other work orders
      */
     public static long atStake(UUID workOrder, String action, Payment payment) {
-        if (payment.card() == null || ResolutionAction.of(action) != ResolutionAction.RETURN) {
+        if (payment.card() == null) {
             return 0;
         }
         var change = new CardChange(payment, PaymentAccounts.NONE);
-        if (mismatch(payment, change.mismatches, "").id().equals(workOrder)) {
-            if (change.captured == 0 && !change.isUnwanted()) {
-                return change.terms.amount(); // as for any cancellation by an operator
+        if (Debts.open(change) instanceof AccountWorkOrder debt && debt.id().equals(workOrder)) {
+            return Math.max(0, Debts.last(change).owedToPayer());
+        }
+        if (ResolutionAction.of(action) != ResolutionAction.RETURN) {
+            return 0;
+        }
+        if (mismatch(payment, change.card().mismatches(), "", null).id().equals(workOrder)) {
+            if (change.captured() == 0 && !change.isUnwanted()) {
+                return change.terms().amount(); // as for any cancellation by an operator
             }
             long kept = change.isUnwanted() ? Math.max(0, UnwantedCards.kept(change)) : 0;
             return kept
@@ -101,34 +110,57 @@ public final class CardWorkOrders {
         }
         var change = new CardChange(payment, accounts);
         ResolutionAction action = ResolutionAction.of(command.getAction());
-        if (workOrder.kind() == Kind.PROVIDER_MISMATCH && action == ResolutionAction.WRITE_OFF) {
-            change.facts.add(Card.Fact.MISMATCH_WRITTEN_OFF);
-        } else if (workOrder.kind() == Kind.PROVIDER_MISMATCH && action == ResolutionAction.RETURN) {
-            change.facts.add(Card.Fact.MISMATCH_WRITTEN_OFF);
-            abandon(change);
-        } else if (workOrder.kind() == Kind.REFUND_UNKNOWN && action == ResolutionAction.RETURN) {
-            giveUp(workOrder.id(), change);
-        } else if (workOrder.kind() == Kind.REFUND_SUSPENDED && action == ResolutionAction.RETURN) {
-            if (accounts.requireMerchant().refusal() != null) {
-                return WorkOrderReactions.stillRefused(workOrder, accounts.requireMerchant(), payment, accounts);
+        switch (workOrder.kind()) {
+            case PROVIDER_MISMATCH -> {
+                change.add(Card.Fact.MISMATCH_WRITTEN_OFF);
+                if (action == ResolutionAction.RETURN) {
+                    abandon(change);
+                }
             }
-            release(Transfer.Kind.RETURN, suspended(workOrder, change).returned(), change.merchantAccount(), change);
-        } else if (workOrder.kind() == Kind.REFUND_SUSPENDED && action == ResolutionAction.PAY_OUT) {
-            if (change.captured > 0 && UnwantedCards.kept(change) < 0) {
-                throw new ImpossibleTransition(
-                        "a payment whose payer has since got money back from the provider", action);
+            case REFUND_UNKNOWN -> giveUp(workOrder.id(), change);
+            case REFUND_SUSPENDED -> {
+                if (action == ResolutionAction.RETURN
+                        && accounts.requireMerchant().refusal() != null) {
+                    return WorkOrderReactions.stillRefused(workOrder, accounts.requireMerchant(), payment, accounts);
+                }
+                PaymentRefund suspended =
+                        Objects.requireNonNull(change.refund(Objects.requireNonNull(workOrder.refundNo())));
+                requireFitsBalance(action, suspended, change);
+                UnwantedCards.release(suspended, action, command.getActor(), change);
             }
-            release(
-                    Transfer.Kind.PAY_OUT,
-                    suspended(workOrder, change).paidOut(),
-                    Account.external(change.terms.currency()),
-                    change);
-        } else if (workOrder.kind() != Kind.REPAID_TWICE || action != ResolutionAction.WRITE_OFF) {
-            throw new ImpossibleTransition(
-                    "work order " + workOrder.kind() + " of a card payment", command.getAction());
+            default -> resolveDebt(workOrder, action, change);
         }
         change.put(workOrder.resolvedBy(command));
+        Debts.follow(change);
         return change.decision();
+    }
+
+    private static void requireFitsBalance(
+            @Nullable ResolutionAction action, PaymentRefund suspended, CardChange change) {
+        long kept = UnwantedCards.kept(change);
+        if (action == ResolutionAction.RETRY) {
+            throw new ImpossibleTransition("a card payment, which has no wallet to pay to", action);
+        }
+        if (action == ResolutionAction.PAY_OUT && change.captured() > 0 && kept < 0) {
+            throw new ImpossibleTransition("a payment whose payer has since got money back from the provider", action);
+        }
+        if (action == ResolutionAction.RETURN && kept + suspended.amount() > 0 && !change.has(Card.Fact.MISMATCH)) {
+            throw new ImpossibleTransition("a canceled order whose payer has not got the money back", action);
+        }
+    }
+
+    /** A replica of release 0.4.0 drops the record of a debt, so a work order may have none. It can only be closed. */
+    private static void resolveDebt(AccountWorkOrder workOrder, @Nullable ResolutionAction action, CardChange change) {
+        boolean current =
+                Debts.open(change) instanceof AccountWorkOrder open && open.id().equals(workOrder.id());
+        if (action == ResolutionAction.PAY_OUT) {
+            if (!current || Debts.last(change).owedToPayer() != change.balance().unsettled()) {
+                throw new ImpossibleTransition("a debt that has changed", action);
+            }
+            Debts.paidElsewhere(change);
+        } else if (current) {
+            Debts.writeOff(change);
+        }
     }
 
     /**
@@ -137,7 +169,7 @@ public final class CardWorkOrders {
      * provider's state fits again later, a hold is voided and a capture refunded as for any unwanted payment.
      */
     static void abandon(CardChange change) {
-        if (change.captured == 0) {
+        if (change.captured() == 0) {
             abandonUncaptured(change);
         }
         for (CardCall call : change.openCalls()) {
@@ -148,12 +180,11 @@ public final class CardWorkOrders {
             }
         }
         if (change.isUnwanted()) {
-            if (UnwantedCards.kept(change) > 0) {
-                UnwantedCards.suspend(UnwantedCards.kept(change), change);
-            }
-            if (change.facts.add(Card.Fact.VOIDED) && change.facts.contains(Card.Fact.CANCELED)) {
+            UnwantedCards.suspendOwed(change);
+            if (!change.has(Card.Fact.VOIDED) && change.has(Card.Fact.CANCELED)) {
                 UnwantedCards.publishVoided(change);
             }
+            change.add(Card.Fact.VOIDED);
         }
     }
 
@@ -169,19 +200,9 @@ public final class CardWorkOrders {
 
     static void giveUp(UUID workOrder, CardChange change) {
         for (CardCall call : change.openCalls()) {
-            if (call.reported() && refundUnknown(change.before, call).id().equals(workOrder)) {
+            if (call.reported() && refundUnknown(change.before(), call).id().equals(workOrder)) {
                 change.put(call.givenUp());
             }
         }
-    }
-
-    private static PaymentRefund suspended(AccountWorkOrder workOrder, CardChange change) {
-        return Objects.requireNonNull(change.refunds.get(workOrder.refundNo()));
-    }
-
-    private static void release(Transfer.Kind kind, PaymentRefund settled, String credited, CardChange change) {
-        change.put(settled);
-        change.transfers.add(PaymentTransfers.ofRefund(
-                kind, change.before, settled, Account.suspense(change.terms.currency()), credited));
     }
 }

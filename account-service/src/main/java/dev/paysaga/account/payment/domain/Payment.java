@@ -1,5 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
+import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.saga.Coded;
 import dev.paysaga.saga.ImpossibleTransition;
@@ -80,7 +81,7 @@ public record Payment(
             return this == AUTHORIZED || isCaptured();
         }
 
-        /** For wallets. A card payment follows its provider. */
+        /** For wallets. {@link CardTransitions} has those of cards. */
         private Set<Status> successors() {
             return switch (this) {
                 case UNSEEN -> EnumSet.of(AUTHORIZED, FAILED, CANCELED);
@@ -189,9 +190,36 @@ public record Payment(
         return Objects.requireNonNull(terms, "the payment has no terms");
     }
 
-    /** Whether this amount can be refunded, too. Refunds being tried or in suspense count as refunded. */
-    boolean canRefund(long amount) {
-        return amount <= capturedAmount() - claimed(refunds);
+    /** Who owes what. A wallet's refund in suspense is pending; a card's is a debt that waits for an operator. */
+    public PaymentBalance balance() {
+        long completed = sum(PaymentRefund.Status.COMPLETED);
+        long paidOut = sum(PaymentRefund.Status.PAID_OUT);
+        if (card == null) {
+            long pending = sum(PaymentRefund.Status.TRYING) + sum(PaymentRefund.Status.SUSPENDED);
+            return new PaymentBalance(false, capturedAmount(), completed, pending, 0, paidOut, 0, 0);
+        }
+        return new PaymentBalance(
+                isUnwanted(),
+                card.captured(),
+                completed,
+                sum(PaymentRefund.Status.PENDING),
+                card.disputes().stream().mapToLong(Card.Dispute::withdrawn).sum(),
+                paidOut,
+                card.promises().promised(),
+                card.promises().unintended());
+    }
+
+    /** Whether a card payment was canceled or declined, so that the merchant must not keep any money. */
+    boolean isUnwanted() {
+        return card != null && (reason != null || card.has(Card.Fact.CANCELED));
+    }
+
+    /** The amount of the refunds in this status. */
+    long sum(PaymentRefund.Status of) {
+        return refunds.stream()
+                .filter(refund -> refund.status() == of)
+                .mapToLong(PaymentRefund::amount)
+                .reduce(0, Math::addExact);
     }
 
     Payment withStatus(Status next) {

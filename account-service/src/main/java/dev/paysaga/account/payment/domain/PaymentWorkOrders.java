@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
+import dev.paysaga.wire.Operations.Subject;
 import org.jspecify.annotations.Nullable;
 
 /** The work orders that wallet and card payments both can get. */
@@ -46,6 +47,15 @@ final class PaymentWorkOrders {
                 suspended == 0 ? null : payment.requireTerms().currency(),
                 suspended,
                 detail,
-                null);
+                null,
+                subject(payment, suspended == 0 ? payment.requireTerms().amount() : suspended, null));
+    }
+
+    /** @param amount the one in question, in minor units */
+    static Subject subject(Payment payment, long amount, @Nullable String cause) {
+        Terms terms = payment.requireTerms();
+        String orderNo =
+                terms.orderNo() == null && payment.card() instanceof Card card ? card.orderNo() : terms.orderNo();
+        return new Subject(payment.orderId(), orderNo, terms.currency(), amount, cause);
     }
 }

@@ -6,47 +6,75 @@ import dev.paysaga.account.suspense.domain.ResolutionAction;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
+import dev.paysaga.events.WorkOrderSubject;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
-/** Restores the card work orders without money, so that they still close automatically or can be resolved. */
+/** Restores the work orders of card payments, so that they still close automatically or can be resolved. */
 final class PublishedCardWorkOrders {
 
     private PublishedCardWorkOrders() {}
 
     /** @param received the order's events that the database has not processed */
     static void opened(WorkOrderOpened event, Collection<SpecificRecord> received, CardChange change) {
-        if (event.getWorkOrderId().equals(mismatchId(change.mismatches + 1, change))) {
-            change.mismatches++;
-            change.facts.add(Card.Fact.MISMATCH);
-            change.facts.remove(Card.Fact.MISMATCH_WRITTEN_OFF);
-            change.put(workOrder(event.getWorkOrderId(), Kind.PROVIDER_MISMATCH, event.getDetail(), change));
+        if (event.getWorkOrderId().equals(mismatchId(change.card().mismatches() + 1, change))) {
+            change.put(CardWorkOrders.mismatch(change.before(), change.beginMismatch(), "", null)
+                    .described(event));
         } else if (event.getKind().equals(Kind.REFUND_UNKNOWN.name())) {
             refundUnknown(event, received, change);
-        } else if (event.getKind().equals(Kind.REPAID_TWICE.name()) && change.facts.add(Card.Fact.REPAID_TWICE)) {
-            change.put(ReturnedDebits.workOrder(change.before, event.getDetail()));
+        } else {
+            Stream.of(Kind.REFUND_OWED, Kind.CHARGED_BACK, Kind.REPAID_TWICE)
+                    .filter(kind -> kind.name().equals(event.getKind()))
+                    .forEach(kind -> debt(event, kind, change));
+        }
+    }
+
+    private static void debt(WorkOrderOpened event, Kind kind, CardChange change) {
+        Card.Debt last = Debts.last(change);
+        if (event.getSubject() instanceof WorkOrderSubject subject && subject.getAmount() instanceof Long amount) {
+            var next = new Card.Debt(last.number() + 1, kind, kind == Kind.REFUND_OWED ? amount : -amount, true);
+            AccountWorkOrder workOrder = Debts.workOrder(next, change.before());
+            if (workOrder.id().equals(event.getWorkOrderId())) {
+                change.put(next);
+                change.put(workOrder.described(event));
+            }
+        } else if (last.equals(Card.Debt.NONE)) {
+            change.add(Card.Fact.REPAID_TWICE); // published by release 0.4.0
+            change.put(workOrder(event.getWorkOrderId(), kind, event.getDetail(), change));
         }
     }
 
     static void resolved(WorkOrderResolved event, CardChange change) {
         UUID id = event.getWorkOrderId();
-        boolean returned = ResolutionAction.of(event.getAction()) == ResolutionAction.RETURN;
+        ResolutionAction action = ResolutionAction.of(event.getAction());
+        boolean returned = action == ResolutionAction.RETURN;
         var resolution = new AccountWorkOrder.Resolution(event.getAction(), event.getActor(), null);
-        if (id.equals(mismatchId(change.mismatches, change))) {
+        if (id.equals(mismatchId(change.card().mismatches(), change))) {
             // An operator's acceptance is not restored: it would turn refunds whose requests are still to be processed
             // into outside
             // refunds. If the state still does not fit, the next inquiry opens another work order.
-            if (!change.facts.contains(Card.Fact.MISMATCH_WRITTEN_OFF) && change.facts.remove(Card.Fact.MISMATCH)) {
+            if (!change.has(Card.Fact.MISMATCH_WRITTEN_OFF) && change.has(Card.Fact.MISMATCH)) {
+                change.remove(Card.Fact.MISMATCH);
                 change.put(workOrder(id, Kind.PROVIDER_MISMATCH, "", change).resolved(resolution));
                 // What the operator ended of a captured payment has events of its own.
-                if (returned && change.captured == 0) {
+                if (returned && change.captured() == 0) {
                     CardWorkOrders.abandon(change);
                 }
             }
-        } else if (id.equals(ReturnedDebits.workOrder(change.before, "").id())) {
-            change.put(ReturnedDebits.workOrder(change.before, "").resolved(resolution));
+        } else if (Debts.open(change) instanceof AccountWorkOrder debt && id.equals(debt.id())) {
+            change.put(debt.resolved(resolution));
+            if (action == ResolutionAction.PAY_OUT) {
+                Debts.paidElsewhere(change);
+            } else {
+                Debts.close(change); // PaymentBalanceChanged restores what a WRITE_OFF has changed
+            }
+        } else if (suspended(id, change) instanceof PaymentRefund refund) {
+            change.put(CardWorkOrders.refundSuspended(change.before(), refund).resolved(resolution));
+            UnwantedCards.release(refund, action, event.getActor(), change);
         } else if (isRefundUnknown(id, change)) {
             change.put(workOrder(id, Kind.REFUND_UNKNOWN, "", change).resolved(resolution));
             if (returned) {
@@ -60,7 +88,7 @@ final class PublishedCardWorkOrders {
         for (SpecificRecord other : received) {
             if (other instanceof RefundRequested request
                     && id.equals(refundUnknownId(request.getRefundNo(), change))
-                    && !change.refunds.containsKey(request.getRefundNo())) {
+                    && change.refund(request.getRefundNo()) == null) {
                 // Its key is spent, so any time long ago will do.
                 change.put(PaymentRefund.pending(request.getRefundNo(), request.getAmount(), request.getRestock()));
                 change.put(change.plan(CardCall.Kind.REFUND, request.getRefundNo(), request.getAmount(), Instant.EPOCH)
@@ -74,24 +102,34 @@ final class PublishedCardWorkOrders {
                 change.put((call.sends() == 0 ? call.sent(call.plannedAt()) : call).withWorkOrder());
             }
         }
-        change.put(workOrder(id, Kind.REFUND_UNKNOWN, event.getDetail(), change));
+        change.put(workOrder(id, Kind.REFUND_UNKNOWN, "", change).described(event));
+    }
+
+    private static @Nullable PaymentRefund suspended(UUID workOrder, CardChange change) {
+        return change.refunds().stream()
+                .filter(refund -> refund.status() == PaymentRefund.Status.SUSPENDED
+                        && CardWorkOrders.refundSuspended(change.before(), refund)
+                                .id()
+                                .equals(workOrder))
+                .findFirst()
+                .orElse(null);
     }
 
     private static boolean isRefundUnknown(UUID id, CardChange change) {
         return id.equals(refundUnknownId(UnwantedCards.CANCEL, change))
-                || change.refunds.keySet().stream().anyMatch(number -> id.equals(refundUnknownId(number, change)));
+                || change.refunds().stream().anyMatch(refund -> id.equals(refundUnknownId(refund.refundNo(), change)));
     }
 
     private static UUID mismatchId(int number, CardChange change) {
-        return AccountWorkOrder.idOf(Kind.PROVIDER_MISMATCH, change.before.orderId(), String.valueOf(number));
+        return AccountWorkOrder.idOf(Kind.PROVIDER_MISMATCH, change.before().orderId(), String.valueOf(number));
     }
 
     private static UUID refundUnknownId(String refundNo, CardChange change) {
-        return AccountWorkOrder.idOf(Kind.REFUND_UNKNOWN, change.before.orderId(), refundNo);
+        return AccountWorkOrder.idOf(Kind.REFUND_UNKNOWN, change.before().orderId(), refundNo);
     }
 
     private static AccountWorkOrder workOrder(UUID id, Kind kind, String detail, CardChange change) {
         return new AccountWorkOrder(
-                id, kind, change.before.orderId(), change.before.merchantId(), null, null, 0, detail, null);
+                id, kind, change.before().orderId(), change.before().merchantId(), null, null, 0, detail, null);
     }
 }

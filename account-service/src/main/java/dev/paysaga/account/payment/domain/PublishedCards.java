@@ -7,6 +7,7 @@ import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.CaptureFailed;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentDisputed;
@@ -50,66 +51,66 @@ final class PublishedCards {
         CardChange change = begin(published, reserved, payment, accounts);
         switch (published) {
             case PaymentActionRequired e
-            when change.page == null -> {
-                change.page = new Card.Page(e.getProviderRef(), e.getUrl());
-                change.status = Status.AUTHORIZING;
-                change.close(CardCall.Kind.START, true);
+            when change.card().page() == null -> {
+                change.open(new Card.Page(e.getProviderRef(), e.getUrl()));
+                change.restore(Status.AUTHORIZING);
             }
             case PaymentProcessing e -> {
-                change.facts.add(Card.Fact.PROCESSING);
+                change.add(Card.Fact.PROCESSING);
                 // The order of this event and PaymentDeclined is lost, since they are in different topics.
-                change.status = change.isUndecided() ? Status.PROCESSING : change.status;
+                change.restore(change.isUndecided() ? Status.PROCESSING : change.status());
             }
             case PaymentAuthorized e
-            when change.status == Status.CREATED || change.isUndecided() -> change.status = Status.AUTHORIZED;
+            when change.status() == Status.CREATED || change.isUndecided() -> change.restore(Status.AUTHORIZED);
             case CaptureFailed e -> captureFailed(e, change);
             case PaymentDeclined e
             when !change.isUnwanted() -> {
                 change.close(CardCall.Kind.START, false);
                 change.close(CardCall.Kind.CAPTURE, false);
-                change.decline(change.isHeld() ? Status.REVERSED : Status.FAILED, e.getReason());
+                Status ended = change.isHeld() ? Status.REVERSED : Status.FAILED;
+                change.restore(ended);
+                change.decline(ended, e.getReason());
             }
-            case PaymentCaptured e -> {
-                change.status = Status.CAPTURED;
-                change.captured = e.getAmount();
-                change.close(CardCall.Kind.CAPTURE, true);
-            }
+            case PaymentCaptured e -> captured(e.getAmount(), change);
+            case PaymentBalanceChanged e
+            when change.card().published().version() < e.getVersion() -> balance(e, change);
             case PaymentVoided e -> {
                 UnwantedCards.cancel(change);
-                change.facts.add(Card.Fact.VOIDED);
+                change.add(Card.Fact.VOIDED);
             }
             case RefundCompleted e ->
                 completed(PaymentRefund.pending(e.getRefundNo(), e.getAmount(), e.getRestock()), change);
             case RefundReported e ->
                 completed(PaymentRefund.pending(e.getRefundNo(), e.getAmount(), List.of()), change);
             case RefundFailed e -> {
-                change.refunds.putIfAbsent(
-                        e.getRefundNo(), PaymentRefund.pending(e.getRefundNo(), e.getAmount(), List.of()));
-                CardRefunds.fail(e.getRefundNo(), e.getReason(), change);
+                PaymentRefund refund = Objects.requireNonNullElse(
+                        change.refund(e.getRefundNo()),
+                        PaymentRefund.pending(e.getRefundNo(), e.getAmount(), List.of()));
+                if (refund.status() != PaymentRefund.Status.FAILED) {
+                    CardRefunds.markFailed(refund, e.getReason(), change);
+                }
             }
-            case PaymentDisputed e ->
-                change.disputes.merge(
+            case PaymentDisputed e
+            when !(change.card().dispute(e.getDisputeId()) instanceof Card.Dispute known
+                    && known.version() > e.getVersion()) ->
+                change.put(new Card.Dispute(
                         e.getDisputeId(),
-                        new Card.Dispute(
-                                e.getDisputeId(),
-                                e.getStatus(),
-                                e.getAmount(),
-                                e.getWithdrawn(),
-                                e.getDueBy(),
-                                e.getVersion(),
-                                e.getOpen()),
-                        (known, restored) -> known.version() > restored.version() ? known : restored);
+                        e.getStatus(),
+                        e.getAmount(),
+                        e.getWithdrawn(),
+                        e.getDueBy(),
+                        e.getVersion(),
+                        e.getOpen()));
             case PaymentReviewed e
-            when change.review == null || change.review.version() < e.getVersion() ->
-                change.review = new Card.FraudReview(
-                        e.getReviewId(), Snapshot.ReviewStatus.valueOf(e.getStatus()), e.getReason(), e.getVersion());
+            when !(change.card().review() instanceof Card.FraudReview known && known.version() >= e.getVersion()) ->
+                change.put(new Card.FraudReview(
+                        e.getReviewId(), Snapshot.ReviewStatus.valueOf(e.getStatus()), e.getReason(), e.getVersion()));
             case WorkOrderOpened e when e.getAmount() != null -> suspended(e, change);
             case WorkOrderOpened e -> PublishedCardWorkOrders.opened(e, received, change);
             case WorkOrderResolved e -> PublishedCardWorkOrders.resolved(e, change);
             default -> {}
         }
-        change.events.clear();
-        return change.decision();
+        return change.silentDecision();
     }
 
     private static CardChange begin(
@@ -130,10 +131,32 @@ final class PublishedCards {
         throw new ImpossibleTransition(payment, published.getSchema().getName());
     }
 
+    private static void captured(long amount, CardChange change) {
+        change.restore(Status.CAPTURED);
+        change.capture(amount);
+        change.close(CardCall.Kind.CAPTURE, true);
+    }
+
+    /** The capture of an unwanted payment has no other event. */
+    private static void balance(PaymentBalanceChanged event, CardChange change) {
+        if (event.getTaken() > 0 && change.captured() == 0) {
+            captured(event.getTaken(), change);
+            if (!change.isUnwanted()) {
+                UnwantedCards.cancel(change);
+            }
+        }
+        change.put(Card.Published.of(event));
+        change.put(change.card().promises().with(event.getPromised(), event.getUnintended()));
+        event.getPendingRefunds().stream()
+                .filter(pending -> change.refund(pending.getRefundNo()) == null)
+                .forEach(pending ->
+                        change.put(PaymentRefund.pending(pending.getRefundNo(), pending.getAmount(), List.of())));
+    }
+
     private static void captureFailed(CaptureFailed event, CardChange change) {
         Optional<CardCall> known = change.call(CardCall.Kind.CAPTURE, event.getCaptureNo());
         if (known.filter(CardCall::open).isPresent()) {
-            change.status = Status.AUTHORIZED;
+            change.restore(Status.AUTHORIZED);
         }
         CardCall call =
                 known.orElseGet(() -> change.plan(CardCall.Kind.CAPTURE, event.getCaptureNo(), 0, Instant.EPOCH));
@@ -142,7 +165,8 @@ final class PublishedCards {
     }
 
     private static void completed(PaymentRefund refund, CardChange change) {
-        if (change.refunds.getOrDefault(refund.refundNo(), refund).status() == PaymentRefund.Status.PENDING) {
+        if (Objects.requireNonNullElse(change.refund(refund.refundNo()), refund).status()
+                == PaymentRefund.Status.PENDING) {
             change.put(refund.decided(PaymentRefund.Status.COMPLETED, null));
             CardRefunds.closeCall(refund.refundNo(), true, change);
         }
@@ -155,7 +179,8 @@ final class PublishedCards {
         var capture = AccountWorkOrder.Kind.CAPTURE_SUSPENDED;
         UUID nextRefund = AccountWorkOrder.idOf(
                 AccountWorkOrder.Kind.REFUND_SUSPENDED, orderId, UnwantedCards.nextSuspension(change));
-        if (event.getKind().equals(capture.name()) && change.facts.add(Card.Fact.CAPTURE_SUSPENDED)) {
+        if (event.getKind().equals(capture.name()) && !change.has(Card.Fact.CAPTURE_SUSPENDED)) {
+            change.add(Card.Fact.CAPTURE_SUSPENDED);
             change.put(new AccountWorkOrder(
                     event.getWorkOrderId(),
                     capture,
@@ -165,14 +190,15 @@ final class PublishedCards {
                     event.getCurrency(),
                     amount,
                     event.getDetail(),
-                    null));
+                    null,
+                    PaymentWorkOrders.subject(change.before(), amount, null)));
         } else if (event.getWorkOrderId().equals(nextRefund)) {
-            PaymentRefund cancel = change.refunds.get(UnwantedCards.CANCEL);
+            PaymentRefund cancel = change.refund(UnwantedCards.CANCEL);
             if (cancel != null
                     && change.call(CardCall.Kind.REFUND, UnwantedCards.CANCEL)
                             .filter(CardCall::open)
                             .isPresent()) {
-                CardRefunds.fail(UnwantedCards.CANCEL, Reasons.PROVIDER_REFUSED, change);
+                CardRefunds.markFailed(cancel, Reasons.PROVIDER_REFUSED, change);
             }
             UnwantedCards.suspend(amount, change);
         }

@@ -9,6 +9,7 @@ import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentDisputed;
@@ -67,6 +68,7 @@ public record PublishedDecisions(
             case RefundCompleted e -> 2;
             case RefundFailed e -> 2;
             case RefundReported e -> 2;
+            case PaymentBalanceChanged e -> 2;
             case PaymentDisputed e -> 2;
             case PaymentReviewed e -> 2;
             case RefundSuspended e -> 2;
@@ -128,8 +130,15 @@ public record PublishedDecisions(
 
     private Decision decide(
             SpecificRecord published, @Nullable AccountWorkOrder workOrder, Payment payment, PaymentAccounts open) {
-        if (workOrder != null && workOrder.isOpen() && workOrder.suspended() != 0) {
-            return WorkOrderReactions.resolve(resolution().orElseThrow(), workOrder, payment, open);
+        // One decision about a card payment can resolve work orders and publish more, so each of its events is restored
+        // alone.
+        if (workOrder != null
+                && workOrder.isOpen()
+                && workOrder.suspended() != 0
+                && (payment.card() == null
+                        || workOrder.kind() == AccountWorkOrder.Kind.CAPTURE_SUSPENDED
+                                && published instanceof WorkOrderResolved)) {
+            return WorkOrderReactions.carryOut(resolution().orElseThrow(), workOrder, payment, open);
         }
         StockReserved byCard =
                 reserved().filter(request -> request.getPayment() != null).orElse(null);

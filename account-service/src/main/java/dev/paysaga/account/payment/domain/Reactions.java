@@ -132,6 +132,11 @@ public final class Reactions {
         };
     }
 
+    /** A new wallet order has the number of a card payment that a restore has lost, and that took money. */
+    public static Decision alreadyPaid(StockReserved event, Payment payment, PaymentAccounts accounts) {
+        return decline(event, payment, accounts, Reasons.ALREADY_PAID);
+    }
+
     /** The order is past the pivot: capture the money. */
     public static Decision on(OrderConfirmed event, Payment payment, PaymentAccounts accounts) {
         return switch (payment.status()) {
@@ -188,7 +193,8 @@ public final class Reactions {
                 payer == null ? Account.key(event.getMerchantId(), event.getPayerAccountId()) : payer.key(),
                 merchant == null ? null : merchant.key(),
                 event.getCurrency(),
-                event.getAmount());
+                event.getAmount(),
+                event.getOutTradeNo());
     }
 
     static Decision decline(StockReserved event, Payment payment, PaymentAccounts accounts, String refusal) {

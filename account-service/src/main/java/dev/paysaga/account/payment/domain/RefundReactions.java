@@ -64,7 +64,7 @@ public final class RefundReactions {
             throw new ImpossibleTransition(payment, event);
         }
         PaymentRefund requested = PaymentRefund.requested(event);
-        if (!payment.canRefund(event.getAmount())) {
+        if (event.getAmount() > payment.balance().refundable()) {
             PaymentRefund failed = requested.exceedsCaptured();
             return Decision.of(payment.with(failed), accounts, answer(failed, payment));
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds snapshots that must not reach the ledger: those of another payment, and steps backwards. */
 final class SnapshotCheck {
@@ -44,6 +45,14 @@ final class SnapshotCheck {
                         shown.status() == Snapshot.Status.PROCESSING && !now.isBefore(since.plus(LONGEST_PROCESSING)))
                 .map(since ->
                         "it has been processing since " + since + " (if it succeeds after RETURN, it is refunded)");
+    }
+
+    /** The cause of a mismatch for its work order's subject, if staff must act differently on it. */
+    static @Nullable String cause(Snapshot shown, Payment payment, Instant now) {
+        if (shown.refunds().stream().anyMatch(refund -> lacksRequest(refund, payment))) {
+            return "LOST_REFUND";
+        }
+        return overdue(shown, payment, now).isPresent() ? "OVERDUE" : null;
     }
 
     /** Whether a snapshot is about the payment's captured charge, and so lists all of its refunds and disputes. */
@@ -114,7 +123,10 @@ final class SnapshotCheck {
                                 + " pays the payer twice. Only if no request can arrive, WRITE_OFF posts it as an outside refund)");
     }
 
-    /** After a restore its request may still be in flight. Taken as an outside refund, it would be counted twice. */
+    /**
+     * Only for a refund without a number at the provider, as release 0.4.0 sent them. After a restore its request may still be in flight.
+     * Taken as an outside refund, it would be counted twice.
+     */
     private static boolean lacksRequest(Snapshot.Refund refund, Payment payment) {
         Card card = payment.requireCard();
         return refund.callId() != null

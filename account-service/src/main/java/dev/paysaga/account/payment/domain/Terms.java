@@ -10,8 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param merchantAccount key of the account to credit; null if the merchant has none in this currency
  * @param currency ISO 4217 code
  * @param amount minor units; 0 for a free order
+ * @param orderNo the merchant's number of the order; null if release 0.4.0 or an earlier one has handled its reservation
  */
-public record Terms(String payerAccount, @Nullable String merchantAccount, String currency, long amount) {
+public record Terms(
+        String payerAccount,
+        @Nullable String merchantAccount,
+        String currency,
+        long amount,
+        @Nullable String orderNo) {
+
+    /** Without an order number. */
+    public Terms(String payerAccount, @Nullable String merchantAccount, String currency, long amount) {
+        this(payerAccount, merchantAccount, currency, amount, null);
+    }
 
     public Terms {
         if (amount < 0) {

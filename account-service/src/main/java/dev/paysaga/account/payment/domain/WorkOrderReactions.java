@@ -8,8 +8,11 @@ import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
+import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +45,36 @@ public final class WorkOrderReactions {
             return Decision.of(payment, accounts);
         }
         check(command, workOrder, payment);
+        if (workOrder.isOpen()
+                && workOrder.kind() == Kind.CAPTURE_SUSPENDED
+                && isPayOut(command)
+                && !keepsAll(payment)) {
+            throw new ImpossibleTransition(
+                    "a payment that is canceled or has since been repaid in part or in full (RETRY credits the merchant's account, which was debited for that)",
+                    ResolutionAction.PAY_OUT);
+        }
+        return carryOut(command, workOrder, payment, accounts);
+    }
+
+    /** Whether the service must inquire at the provider first, because the decision relies on the payment's balance. */
+    public static boolean needsInquiry(String action, Kind kind) {
+        ResolutionAction known = ResolutionAction.of(action);
+        return switch (kind) {
+            case REFUND_SUSPENDED -> known == ResolutionAction.PAY_OUT || known == ResolutionAction.RETURN;
+            case CAPTURE_SUSPENDED, REFUND_OWED -> known == ResolutionAction.PAY_OUT;
+            default -> false;
+        };
+    }
+
+    /** A recovery calls this directly: a published decision stands, whatever the balance is now. */
+    static Decision carryOut(
+            ResolveWorkOrder command, AccountWorkOrder workOrder, Payment payment, PaymentAccounts accounts) {
         return switch (workOrder.kind()) {
             case REFUND_SUSPENDED ->
                 payment.card() == null
                         ? resolveRefund(command, workOrder, payment, accounts)
                         : CardWorkOrders.resolve(command, workOrder, payment, accounts);
-            case REFUND_UNKNOWN, PROVIDER_MISMATCH, REPAID_TWICE ->
+            case REFUND_UNKNOWN, PROVIDER_MISMATCH, REPAID_TWICE, REFUND_OWED, CHARGED_BACK ->
                 CardWorkOrders.resolve(command, workOrder, payment, accounts);
             case CAPTURE_SUSPENDED -> resolveCapture(command, workOrder, payment, accounts);
             case HOLD_UNDECIDED -> resolveHold(command, workOrder, payment, accounts);
@@ -65,6 +92,20 @@ public final class WorkOrderReactions {
         if (!sameOrder || !sameRefund || !sameAmount || command.getAccount() != null) {
             throw new ImpossibleTransition("work order " + workOrder.kind() + " of " + payment, command);
         }
+        if (workOrder.isOpen()
+                && !WorkOrderKind.valueOf(workOrder.kind().name()).takes(command.getAction())) {
+            throw new ImpossibleTransition("work order " + workOrder.kind(), command.getAction());
+        }
+    }
+
+    private static boolean isPayOut(ResolveWorkOrder command) {
+        return ResolutionAction.of(command.getAction()) == ResolutionAction.PAY_OUT;
+    }
+
+    /** Whether all of the captured money is the merchant's. */
+    private static boolean keepsAll(Payment payment) {
+        PaymentBalance balance = payment.balance();
+        return balance.granted() == 0 && balance.returned() == 0;
     }
 
     private static Decision resolveRefund(
@@ -131,14 +172,10 @@ public final class WorkOrderReactions {
             return Decision.of(payment, accounts, workOrder.resolvedEvent());
         }
         Account merchant = accounts.requireMerchant();
-        boolean unwanted = payment.card() != null && new CardChange(payment, accounts).isUnwanted();
-        if (unwanted && ResolutionAction.of(command.getAction()) == ResolutionAction.PAY_OUT) {
-            throw new ImpossibleTransition("a canceled order, whose money is the payer's", ResolutionAction.PAY_OUT);
-        }
         String external = Account.external(payment.requireTerms().currency());
         return switch (ResolutionAction.of(command.getAction())) {
             case RETRY ->
-                merchant.refusal() == null || unwanted
+                merchant.refusal() == null || !keepsAll(payment)
                         ? settleCapture(command, workOrder, Transfer.Kind.RETURN, merchant.key(), payment, accounts)
                         : stillRefused(workOrder, merchant, payment, accounts);
             case PAY_OUT -> settleCapture(command, workOrder, Transfer.Kind.PAY_OUT, external, payment, accounts);

@@ -71,11 +71,10 @@ record StripeDisputeAmounts(Dispute dispute, long disputed, String currency) {
         boolean hasRates = transaction.getExchangeRate() != null && withdrawal.getExchangeRate() != null;
         boolean comparable = Objects.equals(transaction.getCurrency(), withdrawal.getCurrency());
         long units = Math.abs(transaction.getAmount());
-        // Without rates, a win differs from an adjustment only by its size.
-        if (reinstates
-                && !hasRates
-                && "won".equals(dispute.getStatus())
-                && (!comparable || 2 * units > -withdrawal.getAmount())) {
+        // Without rates, a full reinstatement differs from a partial one only by its size: a rate rarely falls by a
+        // fifth during a
+        // dispute. The status must not count, because it changes after the amount is posted.
+        if (reinstates && !hasRates && (!comparable || 5 * units > -4 * withdrawal.getAmount())) {
             return outstanding;
         }
         BigDecimal whole = BigDecimal.valueOf(-withdrawal.getAmount());

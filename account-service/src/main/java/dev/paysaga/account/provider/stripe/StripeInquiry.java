@@ -21,6 +21,7 @@ import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
 import dev.paysaga.account.domain.provider.Snapshot.ReviewStatus;
 import dev.paysaga.account.domain.provider.Snapshot.Status;
 import dev.paysaga.account.provider.ProviderFailure;
+import dev.paysaga.saga.StorableText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -265,9 +267,8 @@ final class StripeInquiry {
                 case "failed", "canceled" -> RefundStatus.FAILED;
                 default -> throw unknownStatus("refund", refund.getStatus());
             };
-            UUID callId = refund.getMetadata() == null
-                    ? null
-                    : StripeMetadata.id(refund.getMetadata().get(StripeMetadata.CALL_ID));
+            Map<String, String> metadata = Objects.requireNonNullElse(refund.getMetadata(), Map.of());
+            UUID callId = StripeMetadata.id(metadata.get(StripeMetadata.CALL_ID));
             if (callId == null && isReleasedRest(refund, intent)) {
                 continue;
             }
@@ -279,7 +280,8 @@ final class StripeInquiry {
                     term(refund.getFailureReason()),
                     refund.getBalanceTransaction(),
                     refund.getFailureBalanceTransaction(),
-                    term(refund.getPendingReason())));
+                    term(refund.getPendingReason()),
+                    metadata.get(StripeMetadata.REFUND_NO) instanceof String number ? StorableText.of(number) : null));
         }
         return refunds;
     }

@@ -118,6 +118,11 @@ final class StripeProvider implements PaymentProvider {
     }
 
     @Override
+    public boolean listsPages() {
+        return true;
+    }
+
+    @Override
     public OrderPages pages(Instant from, Instant until, @Nullable String next) throws ProviderFailure {
         try {
             return StripePages.list(stripe, from, until, next);
@@ -156,11 +161,14 @@ final class StripeProvider implements PaymentProvider {
     }
 
     private static RefundCreateParams refund(ProviderCall.Refund refund) throws UnsupportedAmount {
-        return RefundCreateParams.builder()
+        RefundCreateParams.Builder params = RefundCreateParams.builder()
                 .setPaymentIntent(refund.paymentRef())
                 .setAmount(units(refund.amount(), refund.currency()))
-                .putMetadata(StripeMetadata.CALL_ID, refund.id().toString())
-                .build();
+                .putMetadata(StripeMetadata.CALL_ID, refund.id().toString());
+        if (refund.refundNo() != null) {
+            params.putMetadata(StripeMetadata.REFUND_NO, refund.refundNo());
+        }
+        return params.build();
     }
 
     private static long units(long amount, String currency) throws UnsupportedAmount {

@@ -2,11 +2,15 @@ package dev.paysaga.account.suspense.domain;
 
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
+import dev.paysaga.events.WorkOrderSubject;
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.wire.Operations;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspended money in suspense for it, in minor units; negative if it is missing there; 0 if none
  * @param detail what happened and what can be done, for the operator
  * @param resolution the decision; null while the work order is open
+ * @param subject its order and amount, for staff; null for a difference, and when it is read from the database
  */
 public record AccountWorkOrder(
         UUID id,
@@ -31,7 +36,10 @@ public record AccountWorkOrder(
         @Nullable String currency,
         long suspended,
         String detail,
-        @Nullable Resolution resolution) {
+        @Nullable Resolution resolution,
+        @Nullable Subject subject) {
+
+    private static final Operations EVENTS = new PaymentSaga().operations();
 
     /** The {@link dev.paysaga.events.WorkOrderKind}s whose actions this service decides itself. Stored by name. */
     public enum Kind {
@@ -41,6 +49,8 @@ public record AccountWorkOrder(
         REFUND_UNKNOWN,
         PROVIDER_MISMATCH,
         REPAID_TWICE,
+        REFUND_OWED,
+        CHARGED_BACK,
         DIFFERENCE_SUSPENDED,
         DIFFERENCE_NOT_POSTED,
         LINE_SUSPENDED;
@@ -64,6 +74,20 @@ public record AccountWorkOrder(
             throw new IllegalArgumentException(
                     "a work order has a currency exactly if it has money in suspense: " + id);
         }
+    }
+
+    /** Without a subject. */
+    public AccountWorkOrder(
+            UUID id,
+            Kind kind,
+            UUID orderId,
+            String merchantId,
+            @Nullable String refundNo,
+            @Nullable String currency,
+            long suspended,
+            String detail,
+            @Nullable Resolution resolution) {
+        this(id, kind, orderId, merchantId, refundNo, currency, suspended, detail, resolution, null);
     }
 
     /** The difference was posted to suspense, or out of suspense if its amount is negative. */
@@ -160,7 +184,18 @@ public record AccountWorkOrder(
     }
 
     public AccountWorkOrder resolved(Resolution decided) {
-        return new AccountWorkOrder(id, kind, orderId, merchantId, refundNo, currency, suspended, detail, decided);
+        return new AccountWorkOrder(
+                id, kind, orderId, merchantId, refundNo, currency, suspended, detail, decided, subject);
+    }
+
+    /** This work order with the detail and the subject that it was published with. */
+    public AccountWorkOrder described(WorkOrderOpened event) {
+        Subject about = event.getSubject() instanceof WorkOrderSubject sent
+                ? new Subject(
+                        sent.getOrderId(), sent.getOutTradeNo(), sent.getCurrency(), sent.getAmount(), sent.getCause())
+                : subject;
+        return new AccountWorkOrder(
+                id, kind, orderId, merchantId, refundNo, currency, suspended, event.getDetail(), resolution, about);
     }
 
     /** This work order with the outcome of the last attempt as the first line of its detail. */
@@ -175,8 +210,9 @@ public record AccountWorkOrder(
     }
 
     public WorkOrderOpened openedEvent(String otherDetail) {
-        return new WorkOrderOpened(
+        var question = new Operations.Question(
                 id, orderId, merchantId, kind.name(), currency, currency == null ? null : suspended, otherDetail);
+        return (WorkOrderOpened) EVENTS.opened(question, subject).orElseThrow();
     }
 
     /** @throws NullPointerException if the work order is open */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.paysaga.account.domain.provider.Outcome;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.saga.ImpossibleTransition;
@@ -118,7 +119,8 @@ class CardDecisionsTest {
             refunding                                       | refund r 301
             refunding, lost, hours 24                       | resolve RETRY
             unrefundable                                    | resolve RETRY
-            unrefundable, CAPTURED 1000 out:1000:SUCCEEDED  | resolve PAY_OUT
+            unrefundable                                    | resolve RETURN
+            held, merchant BLOCKED, CAPTURED 1000, CAPTURED 1000 -1000 | resolve PAY_OUT
             held, merchant CLOSED, CAPTURED 1000, cancel    | resolve PAY_OUT
             paid, CAPTURED 1000 r:3:SUCCEEDED, resolve WRITE_OFF, CAPTURED 1000 r:3:SUCCEEDED | refund r 3
             """)
@@ -238,6 +240,16 @@ class CardDecisionsTest {
         assertThat(restored.play("PROCESSING").eventsSince(0)).doesNotContain("PaymentProcessing");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            refunding, lost           | false
+            refunding, lost, hours 24 | true
+            paid, CLOSED              | true
+            """)
+    void inquiries_slow_down_while_an_operator_must_decide(String given, boolean slow) {
+        assertThat(CardWait.awaitsOperator(new CardStory().play(given).payment)).isEqualTo(slow);
+    }
+
     @Test
     void a_refund_fails_with_the_reason_of_the_provider() {
         var story = new CardStory().play("refunding, CAPTURED 1000 r:300:PENDING");
@@ -248,6 +260,7 @@ class CardDecisionsTest {
 
         assertThat(CardSnapshots.on(shown, story.payment, story.accounts, story.now)
                         .events())
+                .filteredOn(RefundFailed.class::isInstance)
                 .extracting("providerReason")
                 .containsExactly("lost_card");
     }

@@ -12,6 +12,7 @@ import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderPayment;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.StockReserved;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -27,9 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plays steps on a card payment of 1000 EUR. Lower-case steps are events, sends and operators' actions; upper-case ones are snapshots.
- * In a snapshot, {@code r:300:SUCCEEDED} is the refund of the call for number r (out: of no call), and {@code -1000} a dispute's transaction. The step
+ * In a snapshot, {@code r:300:SUCCEEDED} is the refund of the call for number r (out: of no call; +r: with its number at the provider), and {@code -1000} a dispute's transaction. The step
  * {@code review OPEN} adds a review to the following snapshots, until {@code review none}. BOUNCED is a completed page whose payment failed, and DECLINED
  * a page that expired after a failed attempt. After {@code live}, the refund of an unwanted debit waits 11 days.
+ * {@code operator r 300 500} is an operator's refund of 300, with which the payer has got back 500 at most.
  */
 final class CardStory {
 
@@ -95,6 +97,12 @@ final class CardStory {
             case "confirm" -> receive(new OrderConfirmed(ORDER, "m"));
             case "cancel" -> receive(new OrderCanceled(ORDER, "m", "REQUESTED"));
             case "refund" -> receive(PaymentExamples.refundRequested(words[1], Long.parseLong(words[2])));
+            case "operator" ->
+                receive(new RefundRequested(
+                        ORDER, "m", words[1], "EUR", Long.valueOf(words[2]), null, List.of(), Long.valueOf(words[3])));
+            case "newest" ->
+                apply(CardCalls.sending(payment.requireCard().calls().getLast(), payment, accounts, now));
+            case "number" -> apply(CardCalls.on(LostNumber.valueOf(words[1]), payment, accounts));
             case "accepted" ->
                 send(new Outcome.Accepted("cs", new Outcome.NextAction("https://pay.example/cs", now), trace));
             case "refused", "replayed" -> send(new Outcome.Refused("no", words[0].equals("replayed"), trace));
@@ -168,15 +176,18 @@ final class CardStory {
             if (parts.length == 1) {
                 lines.add(new Snapshot.BalanceTransaction("txn" + lines.size(), Long.parseLong(words[i])));
             } else {
-                UUID call = parts[0].equals("out") ? null : CardCall.idOf(ORDER, CardCall.Kind.REFUND, parts[0], 0);
+                String number = parts[0].replace("+", "");
+                UUID call = number.startsWith("out") ? null : CardCall.idOf(ORDER, CardCall.Kind.REFUND, number, 0);
                 refunds.add(new Snapshot.Refund(
-                        "re_" + parts[0],
+                        "re_" + number,
                         call,
                         Long.parseLong(parts[1]),
                         Snapshot.RefundStatus.valueOf(parts[2]),
                         null,
                         null,
-                        null));
+                        null,
+                        null,
+                        parts[0].startsWith("+") ? number : null));
             }
         }
         String kind = words[0];

@@ -41,9 +41,9 @@ class DeclaredActionsTest {
     }
 
     @Test
-    void a_suspended_card_refund_cannot_be_retried() {
+    void a_suspended_card_refund_can_only_be_paid_out_while_the_payer_lacks_it() {
         assertThat(accepted(action -> card("unrefundable", Kind.REFUND_SUSPENDED, action)))
-                .containsExactly(Action.PAY_OUT, Action.RETURN);
+                .containsExactly(Action.PAY_OUT);
     }
 
     @Test
@@ -92,6 +92,8 @@ class DeclaredActionsTest {
             case REFUND_UNKNOWN -> card("refunding, lost, hours 24", kind, action);
             case PROVIDER_MISMATCH -> card("paid, CLOSED", kind, action);
             case REPAID_TWICE -> card("debited, CAPTURED 1000 out:300:SUCCEEDED -1000", kind, action);
+            case REFUND_OWED -> card("refunding, refused, CAPTURED 1000", kind, action);
+            case CHARGED_BACK -> card("debited, CAPTURED 1000 -1000", kind, action);
             case DIFFERENCE_SUSPENDED, LINE_SUSPENDED ->
                 resolve(
                         new AccountWorkOrder(new UUID(7, 7), kind, ORDER, "m", null, "EUR", 10, "why", null),

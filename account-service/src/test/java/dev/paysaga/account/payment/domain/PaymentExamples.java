@@ -5,6 +5,7 @@ import dev.paysaga.account.ledger.domain.Account.Kind;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentReviewed;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
@@ -111,6 +112,9 @@ public final class PaymentExamples {
     static String describe(SpecificRecord event) {
         if (event instanceof PaymentReviewed review) {
             return "PaymentReviewed " + review.getStatus();
+        }
+        if (event instanceof PaymentBalanceChanged) {
+            return "Balance";
         }
         var words = new ArrayList<String>(List.of(event.getSchema().getName()));
         for (String field : List.of("reason", "outcome", "kind", "action")) {

@@ -1,0 +1,8 @@
+package dev.paysaga.account.payment;
+
+/** What wallet payments need to know about the card payments that a restore has lost. The cards feature implements it. */
+public interface LostOrders {
+
+    /** Whether the provider is known to hold, process or have captured a lost payment with this order number. */
+    boolean isPaid(String merchantId, String orderNo);
+}

@@ -1,0 +1,136 @@
+package dev.paysaga.account.cards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.events.OrderCanceled;
+import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.RefundRequested;
+import dev.paysaga.sandbox.CallbackMode;
+import dev.paysaga.sandbox.Operation;
+import dev.paysaga.sandbox.TestMethod;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
+
+/** Work orders about debts, and decisions that rely on a payment's balance. */
+class DebtsIT extends CardTestBase {
+
+    @Test
+    void an_operators_refund_is_not_sent_after_a_dashboard_refund_whose_callback_is_lost() {
+        stripe.slowRefunds(true);
+        UUID order = paidBy(TestMethod.IDEAL);
+        stripe.callbacks(CallbackMode.LOST);
+        stripe.refund(page(order), 400);
+
+        poll(new RefundRequested(order, merchant, "console-1", "EUR", 400L, null, List.of(), 400L));
+
+        eventually(() ->
+                assertThat(payment(order).at("/refunds/0/reason").asString("")).isEqualTo("REFUNDED_ELSEWHERE"));
+        assertThat(stripe.traffic().of(Operation.REFUND)).isEmpty();
+        assertThat(debts(order)).isEmpty();
+    }
+
+    @Test
+    void a_failed_refund_is_owed_until_it_is_paid_elsewhere() {
+        UUID order = paidBy(TestMethod.IDEAL_NO_REFUND);
+        poll(refund(order, "R1", "EUR", 300));
+        awaitDebts(order, "REFUND_OWED T-1 300");
+
+        resolve(order, "PAY_OUT").expectStatus().isOk();
+
+        assertThat(debts(order)).isEmpty();
+        assertThat(merchantBalance()).isEqualTo(700);
+        assertLedgerBalances();
+    }
+
+    @Test
+    void a_refund_in_the_dashboard_counts_before_a_decision_even_without_its_callback() {
+        UUID order = paidBy(TestMethod.IDEAL);
+        poll(refund(order, "R1", "EUR", 300));
+        awaitBalance(700);
+        stripe.failRefund(page(order));
+        awaitDebts(order, "REFUND_OWED T-1 300");
+        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
+        stripe.callbacks(CallbackMode.LOST);
+        stripe.refund(page(order), 100);
+
+        resolve(order, "PAY_OUT").expectStatus().isEqualTo(409);
+
+        assertThat(debts(order)).containsExactly("REFUND_OWED T-1 200");
+        awaitBalance(900);
+    }
+
+    @Test
+    void the_work_order_about_a_card_that_was_repaid_twice_closes_if_the_dispute_is_won() {
+        UUID order = paid();
+        poll(refund(order, "R1", "EUR", 1000));
+        awaitBalance(0);
+
+        stripe.dispute(page(order), 1000);
+        awaitDebts(order, "REPAID_TWICE T-1 1000");
+        stripe.closeDispute(page(order), true);
+
+        awaitDebts(order);
+    }
+
+    @Test
+    void a_canceled_orders_money_returns_to_the_merchant_only_as_the_payer_gets_it_back() {
+        UUID order = offered();
+        stripe.pay(page(order), TestMethod.IDEAL_NO_REFUND);
+        poll(new OrderCanceled(order, merchant, "REQUESTED"));
+        awaitDebts(order, "REFUND_SUSPENDED T-1 1000");
+
+        resolve(order, "RETURN").expectStatus().isEqualTo(422);
+        stripe.dispute(page(order), 300);
+
+        awaitDebts(order, "REFUND_SUSPENDED T-1 700");
+        assertThat(merchantBalance()).isZero();
+    }
+
+    @Test
+    void a_debit_has_a_date_until_which_its_refund_is_unsafe() {
+        UUID debit = paidBy(TestMethod.DEBIT);
+        UUID immediate = paidBy(TestMethod.IDEAL);
+
+        assertThat(refundSafeAt(debit)).startsWith("20");
+        assertThat(refundSafeAt(immediate)).isEmpty();
+    }
+
+    private String refundSafeAt(UUID order) {
+        return json(get(OPS, "/v1/statement?sections=cardPayments&orderId=" + order))
+                .at("/cardPayments/0/refundSafeAt")
+                .asString("");
+    }
+
+    private UUID paidBy(TestMethod method) {
+        UUID order = offered();
+        stripe.pay(page(order), method);
+        if (method == TestMethod.DEBIT) {
+            stripe.succeedDebit(page(order));
+        }
+        awaitStatus(order, "CAPTURED");
+        poll(new OrderConfirmed(order, merchant));
+        return order;
+    }
+
+    private ResponseSpec resolve(UUID order, String action) {
+        return post(
+                OPS,
+                "/v1/work-orders/" + openWorkOrders(order).getFirst() + "/resolution",
+                "{'action': '" + action + "'}");
+    }
+
+    private void awaitDebts(UUID order, String... expected) {
+        eventually(() -> assertThat(debts(order)).containsExactly(expected));
+    }
+
+    private List<String> debts(UUID order) {
+        return json(get(OPS, "/v1/work-orders?status=OPEN&aggregateId=" + order))
+                .path("workOrders")
+                .valueStream()
+                .map(open -> open.path("kind").asString() + " "
+                        + open.at("/subject/outTradeNo").asString() + " " + open.at("/subject/amount"))
+                .toList();
+    }
+}
