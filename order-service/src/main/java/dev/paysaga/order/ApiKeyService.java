@@ -56,6 +56,13 @@ public final class ApiKeyService {
         Assert.state(
                 !TransactionSynchronizationManager.isActualTransactionActive(),
                 "saga.idempotency.excluded-paths must contain /v1/api-keys, or the new key would be stored with the response");
+        List<String> alike = store.spellings(terms.merchantId());
+        if (!alike.isEmpty() && !alike.contains(terms.merchantId())) {
+            throw Problem.of(
+                    HttpStatus.CONFLICT,
+                    "merchant-id-taken",
+                    "The merchant " + alike.getFirst() + " exists. Use that spelling, or another id.");
+        }
         String secret = ApiKeyLookup.newKey();
         Instant now = Instant.now();
         var key = new ApiKey(

@@ -1,9 +1,11 @@
 package dev.paysaga.order;
 
+import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.request.OrderChange;
+import dev.paysaga.order.domain.request.ProposedChange;
 import dev.paysaga.order.store.OrderQueries;
 import dev.paysaga.order.store.OrderStore;
 import dev.paysaga.saga.approval.Allowances;
@@ -20,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Has a second person approve an operator's cancellations, captures and refunds above the limit. */
 @Component
-public final class OrderApprovals implements ApprovableRequest<OrderApprovals.Proposed> {
+public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
 
     private final OrderService service;
     private final OrderStore store;
@@ -36,9 +38,6 @@ public final class OrderApprovals implements ApprovableRequest<OrderApprovals.Pr
         this.allowances = allowances;
         this.proposals = proposals;
     }
-
-    /** @param refunds how many the order had. A later refund may be the replacement of this one, so it voids the proposal */
-    public record Proposed(OrderChange change, int refunds) {}
 
     /**
      * Call it in the transaction that executes the change. A request that is refused or repeated uses no allowance.
@@ -58,9 +57,14 @@ public final class OrderApprovals implements ApprovableRequest<OrderApprovals.Pr
         if (allowances.tryUse(actor, stake)) {
             return Optional.empty();
         }
-        var proposed = new Proposed(change, order.refunds().size());
         return Optional.of(proposals
-                .open(this, proposed, stake, change.describe(order), actor)
+                .open(
+                        this,
+                        ProposedChange.of(change, order),
+                        stake,
+                        change.describe(order),
+                        actor,
+                        change.subject(order))
                 .workOrderId());
     }
 
@@ -70,28 +74,31 @@ public final class OrderApprovals implements ApprovableRequest<OrderApprovals.Pr
     }
 
     @Override
-    public Class<Proposed> type() {
-        return Proposed.class;
+    public Class<ProposedChange> type() {
+        return ProposedChange.class;
     }
 
     @Override
-    public @Nullable String voidReason(Proposed proposed) {
+    public @Nullable String voidReason(ProposedChange proposed) {
         OrderChange change = proposed.change();
-        return voidReason(
-                proposed, queries.refunds(change.orderId(), change.merchantId()).size());
+        int refunds = queries.refunds(change.orderId(), change.merchantId()).size();
+        return queries.find(change.orderId(), change.merchantId())
+                .map(order -> voidReason(proposed, refunds, order.balance()))
+                .orElse(null);
     }
 
-    private static @Nullable String voidReason(Proposed proposed, int refunds) {
-        return refunds == proposed.refunds()
-                ? null
-                : "Order " + proposed.change().orderId()
-                        + " has had another refund since this proposal. Reject it, and check the order.";
+    private static @Nullable String voidReason(ProposedChange proposed, int refunds, PaymentBalance balance) {
+        return proposed.isOutdated(refunds, balance)
+                ? "Order " + proposed.change().orderId()
+                        + " has had another refund or repayment since this proposal. Reject it, and check the order."
+                : null;
     }
 
     @Override
-    public void execute(Proposed proposed, String proposer) {
+    public void execute(ProposedChange proposed, String proposer) {
         OrderChange change = proposed.change();
-        if (voidReason(proposed, lock(change).orElseThrow().refunds().size()) instanceof String reason) {
+        Order order = lock(change).orElseThrow();
+        if (voidReason(proposed, order.refunds().size(), order.balance()) instanceof String reason) {
             throw Problem.of(HttpStatus.CONFLICT, "proposal-void", reason);
         }
         if (execute(change, Actor.operator(proposer)).orElseThrow() instanceof Outcome.Refused refused) {
@@ -105,6 +112,7 @@ public final class OrderApprovals implements ApprovableRequest<OrderApprovals.Pr
                     change.orderId(),
                     change.merchantId(),
                     OrderChange.valid(change.refund().validate()),
+                    change.refund().alreadyReturned(),
                     actor);
         }
         if (change.capture() != null) {

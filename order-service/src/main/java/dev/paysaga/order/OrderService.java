@@ -146,12 +146,20 @@ public final class OrderService {
 
     /** Requests a refund. Empty if the merchant has no such order. */
     public Optional<Outcome> refund(UUID orderId, String merchantId, RefundTerms terms, Actor actor) {
+        return refund(orderId, merchantId, terms, null, actor);
+    }
+
+    /** @param alreadyReturned as in {@link RefundReactions#request(RefundTerms, Long, Order)} */
+    public Optional<Outcome> refund(
+            UUID orderId, String merchantId, RefundTerms terms, @Nullable Long alreadyReturned, Actor actor) {
         return decide(
                 orderId,
                 merchantId,
                 "RefundOrder/" + terms.refundNo(),
                 Cause.of("RefundOrder", actor),
-                order -> RefundReactions.request(terms, order));
+                order -> alreadyReturned == null && actor.kind() == Actor.Kind.OPERATOR
+                        ? RefundReactions.requestByOperator(terms, order)
+                        : RefundReactions.request(terms, alreadyReturned, order));
     }
 
     /**
@@ -178,7 +186,7 @@ public final class OrderService {
                 for (SpecificRecord event :
                         Reactions.stuck(order, orders.since(order.orderId())).events()) {
                     events.add(event);
-                    workOrders.open(cause, (SagaStuck) event).ifPresent(events::add);
+                    workOrders.open(cause, (SagaStuck) event, order).ifPresent(events::add);
                     stuck.add(order.orderId());
                 }
                 announcements.add(Announcement.of(cause, events));

@@ -13,7 +13,9 @@ import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import dev.paysaga.wire.EventCatalog;
 import dev.paysaga.wire.Operations;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
@@ -42,7 +44,7 @@ final class OrderWorkOrders {
      * @param cause of the event
      * @return the event that announces the work order
      */
-    Optional<SpecificRecord> open(UUID cause, SagaStuck stuck) {
+    Optional<SpecificRecord> open(UUID cause, SagaStuck stuck, Order order) {
         String advice = stuck.getState().equals(OrderStatus.PROCESSING.name())
                 ? "Look up its payment at the provider, and request an inquiry if it is decided. RESEND keeps waiting for another"
                         + " period. Canceling the order releases its stock, and a payment that still succeeds is refunded."
@@ -55,24 +57,36 @@ final class OrderWorkOrders {
                 stuck.getMerchantId(),
                 "The order has been " + stuck.getState() + " since " + stuck.getSince() + ". " + advice);
         workOrders.open(workOrder);
-        return operations.opened(workOrder.question());
+        Subject subject = subject(order, order.terms().outTradeNo(), stuck.getState());
+        workOrders.describe(Map.of(workOrder.id(), subject));
+        return operations.opened(workOrder.question(), subject);
     }
 
     /** Opens the work order about a restored order whose number a retry had taken meanwhile. */
     void openDuplicate(Order duplicate, Order twin) {
-        announcer.openAll(List.of(WorkOrder.about(
-                EventIds.derive(duplicate.orderId(), OrderService.SERVICE, DUPLICATE, 0),
-                DUPLICATE,
-                duplicate.orderId(),
-                duplicate.merchantId(),
-                "Order " + twin.terms().outTradeNo() + " was placed twice: as " + twin.orderId() + ", and for "
-                        + Amounts.format(
-                                duplicate.terms().amount(), duplicate.terms().currency()) + " as " + duplicate.orderId()
-                        + ", which the database had lost. "
-                        + (duplicate.status().isCanceling()
-                                ? "The lost order is canceled and charges nothing."
-                                : "The lost order was confirmed: refund it if the other one is paid, too.")
-                        + " Close this work order with WRITE_OFF.")));
+        UUID id = EventIds.derive(duplicate.orderId(), OrderService.SERVICE, DUPLICATE, 0);
+        Subject subject = subject(
+                duplicate, twin.terms().outTradeNo(), duplicate.status().isCanceling() ? "CANCELED" : "CONFIRMED");
+        announcer.openAll(
+                List.of(WorkOrder.about(
+                        id,
+                        DUPLICATE,
+                        duplicate.orderId(),
+                        duplicate.merchantId(),
+                        "Order " + twin.terms().outTradeNo() + " was placed twice: as " + twin.orderId() + ", and for "
+                                + Amounts.format(
+                                        duplicate.terms().amount(),
+                                        duplicate.terms().currency()) + " as " + duplicate.orderId()
+                                + ", which the database had lost. "
+                                + (duplicate.status().isCanceling()
+                                        ? "The lost order is canceled and charges nothing."
+                                        : "The lost order was confirmed: refund it if the other one is paid, too.")
+                                + " Close this work order with WRITE_OFF.")),
+                Map.of(id, subject));
+    }
+
+    private static Subject subject(Order order, String number, String cause) {
+        return new Subject(order.orderId(), number, order.terms().currency(), order.charged(), cause);
     }
 
     /** Resolves the work order of a command that was carried out. */

@@ -76,7 +76,7 @@ class ApiKeyApi {
     @ApiOperation(
             value = "Creates an API key. Only this response contains its secret",
             optional = "expiresAt",
-            problems = "409 api-key-name-taken",
+            problems = {"409 api-key-name-taken", "409 merchant-id-taken"},
             idempotencyKey = false)
     @PreAuthorize(MAY_ACT)
     NewApiKey create(@RequestBody ApiKeyRequest request, Caller caller) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.paysaga.events.LineKind;
 import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.Capture;
 import dev.paysaga.order.domain.Risk;
@@ -33,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  * @param version grows with each change
  * @param payment null for a wallet order
  * @param nextAction null unless the payer can pay now
- * @param capturedAmount what the payer was charged, in minor units; 0 until then
+ * @param capturedAmount what the payer was charged, in minor units; 0 until then, and for a canceled order
  * @param captureBefore when the card authorization expires; null if that is not known
  * @param atRisk whether a fraud review or a dispute speaks against shipping
  * @param review the provider's latest fraud review; null if there is none
+ * @param payerBalance also of a canceled order
  */
 record OrderView(
         UUID orderId,
@@ -60,7 +62,16 @@ record OrderView(
         List<CaptureView> captures,
         boolean atRisk,
         @Nullable ReviewView review,
-        List<DisputeView> disputes) {
+        List<DisputeView> disputes,
+        PayerBalance payerBalance) {
+
+    /** As {@link dev.paysaga.events.PayerBalance}. */
+    record PayerBalance(long taken, long returned, long owedToPayer) {
+
+        static PayerBalance of(PaymentBalance balance) {
+            return new PayerBalance(balance.taken(), balance.returned(), balance.owedToPayer());
+        }
+    }
 
     record Line(
             String sku,
@@ -179,12 +190,13 @@ record OrderView(
                 terms.metadata(),
                 CardTerms.of(terms),
                 NextAction.of(order),
-                requireNonNullElse(order.card().capturedAmount(), order.status().isPaid() ? terms.amount() : 0L),
+                order.capturedAmount(),
                 order.card().captureBefore(),
                 order.card().captures().stream().map(CaptureView::of).toList(),
                 order.risk().atRisk(),
                 ReviewView.of(order.risk().review()),
-                order.risk().disputes().stream().map(DisputeView::of).toList());
+                order.risk().disputes().stream().map(DisputeView::of).toList(),
+                PayerBalance.of(order.balance()));
     }
 
     /** The address of an order, for {@code Location}. */

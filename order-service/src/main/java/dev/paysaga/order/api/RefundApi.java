@@ -13,6 +13,7 @@ import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.NameLocation;
 import dev.paysaga.saga.web.Problem;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -45,24 +46,26 @@ class RefundApi {
             successStatus = 202,
             problems = {
                 ApprovalRequired.PROBLEM,
+                "409 order-changed",
                 "409 order-not-refundable",
                 "409 refund-no-conflict",
                 "422 refund-exceeds-captured",
                 "422 restock-exceeds-committed",
                 "422 too-many-refunds"
             },
-            optional = {"reason", "restock"})
+            optional = {"reason", "restock", "alreadyReturned"})
     ResponseEntity<RefundView> request(@PathVariable UUID orderId, @RequestBody RefundRequest request, Caller caller) {
         String merchant = access.merchant(orderId, caller);
         RefundTerms terms = OrderProblems.requireValid(request.validate());
         return access.executeOrPropose(
                 new OrderChange(orderId, merchant, null, request),
                 caller,
-                () -> refund(orderId, merchant, terms, caller));
+                () -> refund(orderId, merchant, terms, request.alreadyReturned(), caller));
     }
 
-    private ResponseEntity<RefundView> refund(UUID orderId, String merchant, RefundTerms terms, Caller caller) {
-        Outcome outcome = service.refund(orderId, merchant, terms, caller.actor())
+    private ResponseEntity<RefundView> refund(
+            UUID orderId, String merchant, RefundTerms terms, @Nullable Long alreadyReturned, Caller caller) {
+        Outcome outcome = service.refund(orderId, merchant, terms, alreadyReturned, caller.actor())
                 .orElseThrow(() -> OrderProblems.noSuchOrder(orderId));
         if (outcome instanceof Outcome.Refused refused) {
             throw OrderProblems.refused(refused).with("orderId", orderId);

@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** Describes to the merchant why an order was canceled, and names what was missing. */
 public final class Cancellation {
 
+    static final String ALREADY_PAID = "ALREADY_PAID";
+
     private Cancellation() {}
 
     /**
@@ -29,6 +31,8 @@ public final class Cancellation {
             case "AMOUNT_NOT_SUPPORTED" -> "The payment provider does not accept this amount in " + currency + ".";
             case "PROVIDER_REFUSED" -> "The payment provider refused to start the payment.";
             case "PAYMENT_ABANDONED" -> "An operator ended the payment, because the provider reported a different one.";
+            case ALREADY_PAID ->
+                "The payer has already paid an order with this number, which a restore has lost. Do not charge the payer again.";
             case "PAYMENT_TIMED_OUT" -> "The payer did not pay in time.";
             case CardProgress.PAYMENT_FAILED -> "The payment failed after it had been processing.";
             case "AUTHORIZATION_EXPIRED" -> "The card authorization expired before it was captured.";

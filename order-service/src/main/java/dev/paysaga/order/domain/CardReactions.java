@@ -217,7 +217,8 @@ public final class CardReactions {
                         terms.notifyUrl(),
                         terms.eventMetadata(),
                         dispute.open(),
-                        next.atRisk()));
+                        next.atRisk(),
+                        now.with(next).balance().ofPayer()));
     }
 
     static Decision reviewed(PaymentReviewed event, Order now) {
@@ -237,7 +238,8 @@ public final class CardReactions {
                         event.getVersion(),
                         next.atRisk(),
                         terms.notifyUrl(),
-                        terms.eventMetadata()));
+                        terms.eventMetadata(),
+                        now.balance().ofPayer()));
     }
 
     /** The request of a CAPTURING order. */

@@ -3,6 +3,7 @@ package dev.paysaga.order.domain;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RestockLine;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param shortSku the product that was out of stock or unknown; null unless the order is canceled for it
  * @param card the progress of its card payment
  * @param risk the fraud review and disputes of its card payment
+ * @param facts what else decides the balance of its card payment
  */
 public record Order(
         UUID orderId,
@@ -38,7 +40,8 @@ public record Order(
         int version,
         @Nullable String shortSku,
         CardProgress card,
-        Risk risk) {
+        Risk risk,
+        BalanceFacts facts) {
 
     private static final Set<Ack> COMPLETED = Set.of(Ack.STOCK_COMMITTED, Ack.PAYMENT_CAPTURED);
     private static final Set<Ack> UNDONE = Set.of(Ack.STOCK_RELEASED, Ack.PAYMENT_VOIDED);
@@ -79,7 +82,18 @@ public record Order(
             Set<Ack> acks,
             List<Refund> refunds,
             int version) {
-        this(orderId, terms, status, reason, acks, refunds, version, null, CardProgress.NONE, Risk.NONE);
+        this(
+                orderId,
+                terms,
+                status,
+                reason,
+                acks,
+                refunds,
+                version,
+                null,
+                CardProgress.NONE,
+                Risk.NONE,
+                BalanceFacts.NONE);
     }
 
     static Order placed(UUID orderId, Terms terms) {
@@ -123,9 +137,15 @@ public record Order(
         };
     }
 
+    /** Who owes what. */
+    public PaymentBalance balance() {
+        long captured = requireNonNullElse(card.capturedAmount(), status.isPaid() ? terms.amount() : 0L);
+        return facts.balance(status, captured, refundedAmount(), claimed(refunds) - refundedAmount(), risk);
+    }
+
     /** What can still be refunded, in minor units; the amounts of open refunds are claimed. */
     long refundable() {
-        return Math.max(0, charged() - claimed(refunds));
+        return balance().refundable();
     }
 
     /** Units by product that were committed and that no refund has claimed yet. */
@@ -179,7 +199,8 @@ public record Order(
     /** @param missing the product that was out of stock or unknown; null for other reasons */
     Order canceling(String why, @Nullable String missing) {
         Order next = become(OrderStatus.CANCELING, why, acks, refunds, card.failed(why));
-        return new Order(orderId, terms, next.status, why, acks, refunds, next.version, missing, next.card, risk);
+        return new Order(
+                orderId, terms, next.status, why, acks, refunds, next.version, missing, next.card, risk, facts);
     }
 
     /** Records an answer; the second of a pair takes the order to PAID or CANCELED. */
@@ -206,7 +227,11 @@ public record Order(
     Order with(Risk next) {
         return next.equals(risk)
                 ? this
-                : new Order(orderId, terms, status, reason, acks, refunds, version + 1, shortSku, card, next);
+                : new Order(orderId, terms, status, reason, acks, refunds, version + 1, shortSku, card, next, facts);
+    }
+
+    Order with(BalanceFacts next) {
+        return new Order(orderId, terms, status, reason, acks, refunds, version + 1, shortSku, card, risk, next);
     }
 
     /** The same order in its next version, for a change that only its history shows. */
@@ -223,7 +248,7 @@ public record Order(
         if (next != status && !status.mayBecome(next, terms.isCard())) {
             throw new IllegalStateException("order " + orderId + " is " + status + " and cannot become " + next);
         }
-        return new Order(orderId, terms, next, why, answers, asked, version + 1, shortSku, progress, risk);
+        return new Order(orderId, terms, next, why, answers, asked, version + 1, shortSku, progress, risk, facts);
     }
 
     private static long charged(Terms terms, CardProgress card) {

@@ -58,7 +58,7 @@ public enum OrderStatus implements Coded {
             CAPTURING,
             Set.of(AUTHORIZED, CONFIRMED, CANCELING),
             CONFIRMED,
-            Set.of(PARTIALLY_REFUNDED, REFUNDED),
+            Set.of(REFUNDING, PARTIALLY_REFUNDED, REFUNDED),
             PAID,
             Set.of(PARTIALLY_REFUNDED, REFUNDED),
             PARTIALLY_REFUNDED,

@@ -209,7 +209,8 @@ public final class PublishedHistory {
                 && event.getAmount() <= (paid.terms().isCard() ? paid.charged() : paid.refundable());
         return isNew
                 ? paid.with(Refund.requested(
-                        new RefundTerms(event.getRefundNo(), event.getAmount(), event.getReason(), event.getRestock())))
+                        new RefundTerms(event.getRefundNo(), event.getAmount(), event.getReason(), event.getRestock()),
+                        event.getMostReturned()))
                 : now;
     }
 
@@ -217,7 +218,7 @@ public final class PublishedHistory {
         Refund refund = now.refund(event.getRefundNo()).orElse(null);
         if (refund == null) {
             return now.status().isPaid() && RefundReactions.isOutside(event.getRefundNo(), now)
-                    ? now.with(Refund.outside(event.getRefundNo(), event.getAmount()))
+                    ? now.with(Refund.reported(event.getRefundNo(), event.getAmount(), RefundStatus.COMPLETED, null))
                     : now;
         }
         if (now.terms().isCard() && refund.status() == RefundStatus.FAILED && !refund.reversed()) {

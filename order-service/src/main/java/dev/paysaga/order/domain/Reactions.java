@@ -18,6 +18,7 @@ import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentDisputed;
@@ -119,7 +120,8 @@ public final class Reactions {
             .on(CaptureFailed.class, CardReactions::captureFailed)
             .on(PaymentDisputed.class, CardReactions::disputed)
             .on(PaymentReviewed.class, CardReactions::reviewed)
-            .on(RefundReported.class, RefundReactions::reported)
+            .on(RefundReported.class, ReportedRefunds::completed)
+            .on(PaymentBalanceChanged.class, ReportedRefunds::balanceChanged)
             .command(OrderRequested.class)
             .command(ResolveWorkOrder.class);
 
@@ -145,7 +147,9 @@ public final class Reactions {
     /** Places an order whose number its merchant has used before: a repetition, or refused. */
     public static Outcome placeAgain(Terms terms, Order now) {
         String advice = now.status() == OrderStatus.CANCELING || now.status() == OrderStatus.CANCELED
-                ? ", which was canceled. To try again, use a new outTradeNo."
+                ? Cancellation.ALREADY_PAID.equals(now.reason())
+                        ? ", whose payer has paid before. Do not charge the payer again."
+                        : ", which was canceled. To try again, use a new outTradeNo."
                 : ", which has different content. Use a new outTradeNo for a new order.";
         return now.terms().sameAs(terms)
                 ? new Outcome.Repeated(now)
@@ -364,7 +368,8 @@ public final class Reactions {
                 terms.notifyUrl(),
                 terms.eventMetadata(),
                 now.risk().eventAtRisk(),
-                now.risk().reviewStatus()));
+                now.risk().reviewStatus(),
+                now.balance().ofPayer()));
         events.addAll(RefundReactions.deferred(now));
         return new Decision(now, events);
     }
@@ -377,7 +382,8 @@ public final class Reactions {
                 terms.outTradeNo(),
                 requireNonNull(now.reason()),
                 terms.notifyUrl(),
-                terms.eventMetadata());
+                terms.eventMetadata(),
+                now.balance().ofPayer());
     }
 
     static ImpossibleTransition impossible(SpecificRecord event, Order now) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param version number of transitions so far
  * @param reversed whether it failed after it was completed; its units stay in stock
  * @param providerReason the provider's term for why a card refund failed; null if it gave none
+ * @param reported whether the order has it from the provider, without a request: it was made in the dashboard, or lost in a restore
+ * @param mostReturned as in RefundRequested
  */
 public record Refund(
         RefundTerms terms,
@@ -19,7 +21,9 @@ public record Refund(
         @Nullable String failure,
         int version,
         boolean reversed,
-        @Nullable String providerReason) {
+        @Nullable String providerReason,
+        boolean reported,
+        @Nullable Long mostReturned) {
 
     /** Begins the numbers that Paysaga gives to captures and refunds of a card order. */
     public static final String RESERVED_PREFIX = "~";
@@ -38,26 +42,36 @@ public record Refund(
 
     /** A refund without a reason from the provider. */
     public Refund(RefundTerms terms, RefundStatus status, @Nullable String failure, int version, boolean reversed) {
-        this(terms, status, failure, version, reversed, null);
+        this(terms, status, failure, version, reversed, null, false, null);
     }
 
-    static Refund requested(RefundTerms terms) {
-        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false);
+    static Refund requested(RefundTerms terms, @Nullable Long mostReturned) {
+        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false, null, false, mostReturned);
     }
 
-    /** A refund that the provider completed without a request from Paysaga. */
-    static Refund outside(String refundNo, long amount) {
-        return new Refund(new RefundTerms(refundNo, amount, null, List.of()), RefundStatus.COMPLETED, null, 1, false);
+    /**
+     * A refund that the provider has made or begun without a request from this order.
+     *
+     * @param replaced the request for another amount that has the same number; null if there is none
+     */
+    static Refund reported(String refundNo, long amount, RefundStatus status, @Nullable Refund replaced) {
+        var terms = new RefundTerms(refundNo, amount, null, List.of());
+        return new Refund(terms, status, null, replaced == null ? 1 : replaced.version + 1, false, null, true, null);
+    }
+
+    /** Whether a request with its number asks for this refund again. A restore has lost all of a reported one but its amount. */
+    boolean isRepeatedBy(RefundTerms requested) {
+        return reported ? amount() == requested.amount() : terms.equals(requested);
     }
 
     /** A completed refund of a card has failed after all. */
     Refund reverse(String why) {
-        return new Refund(terms, RefundStatus.FAILED, why, version + 1, true, providerReason);
+        return new Refund(terms, RefundStatus.FAILED, why, version + 1, true, providerReason, reported, mostReturned);
     }
 
     /** This failed refund with the provider's reason. */
     Refund because(@Nullable String ofProvider) {
-        return new Refund(terms, status, failure, version, reversed, ofProvider);
+        return new Refund(terms, status, failure, version, reversed, ofProvider, reported, mostReturned);
     }
 
     /** @throws IllegalStateException if its status may not become the next one */
@@ -66,7 +80,7 @@ public record Refund(
             throw new IllegalStateException(
                     "refund " + terms.refundNo() + " is " + status + " and cannot become " + next);
         }
-        return new Refund(terms, next, why, version + 1, false);
+        return new Refund(terms, next, why, version + 1, false, null, reported, mostReturned);
     }
 
     public String refundNo() {

@@ -7,7 +7,6 @@ import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RefundFailed;
-import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.RefundSuspended;
 import dev.paysaga.saga.ImpossibleTransition;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decisions about refunds of an order. The order's state follows from its refunds.
@@ -39,8 +39,8 @@ import org.apache.avro.specific.SpecificRecord;
  *       units that go back into stock. The same refund again is a repetition; its number with other content is refused.
  * </ol>
  *
- * <p>For cards, RefundFailed can follow COMPLETED: the amount is refundable again, and restocked units stay. RefundReported adds a
- * completed refund. It can arrive while the order is CONFIRMED; its events are then published after OrderPaid.
+ * <p>For cards, RefundFailed can follow COMPLETED: the amount is refundable again, and restocked units stay. {@link ReportedRefunds} adds the
+ * refunds that the order has not requested. They can arrive while it is CONFIRMED; their events are then published after OrderPaid.
  */
 public final class RefundReactions {
 
@@ -51,6 +51,19 @@ public final class RefundReactions {
 
     /** The merchant requests a refund. */
     public static Outcome request(RefundTerms requested, Order now) {
+        return request(requested, null, now);
+    }
+
+    /** An operator requests a refund. A person decides by what the order shows, so that is the refund's condition. */
+    public static Outcome requestByOperator(RefundTerms requested, Order now) {
+        return request(requested, now.balance().returning(), now);
+    }
+
+    /**
+     * @param alreadyReturned the most that may have gone back to the payer, or be pending; null for no such condition. For a card,
+     *     account-service checks it again with the provider
+     */
+    public static Outcome request(RefundTerms requested, @Nullable Long alreadyReturned, Order now) {
         RefundTerms terms = requested.spelledAsIn(now.terms());
         if (isOutside(terms.refundNo(), now)) {
             return new Outcome.Refused(
@@ -59,7 +72,7 @@ public final class RefundReactions {
         }
         var before = now.refund(terms.refundNo());
         if (before.isPresent()) {
-            return before.get().terms().equals(terms)
+            return before.get().isRepeatedBy(terms)
                     ? new Outcome.Repeated(now)
                     : new Outcome.Refused(
                             Refusal.REFUND_NO_CONFLICT,
@@ -79,6 +92,14 @@ public final class RefundReactions {
                     Refusal.TOO_MANY_REFUNDS,
                     "Order " + now.orderId() + " has had " + MOST_REFUNDS + " refunds, which is the limit.");
         }
+        if (alreadyReturned != null && now.balance().returning() > alreadyReturned) {
+            return new Outcome.Refused(
+                    Refusal.ORDER_CHANGED,
+                    "Of order " + now.orderId() + ", "
+                            + Amounts.format(
+                                    now.balance().returning(), now.terms().currency())
+                            + " has already gone back to the payer or is pending. Check whether this refund is still due.");
+        }
         if (terms.amount() > now.refundable()) {
             String currency = now.terms().currency();
             return new Outcome.Refused(
@@ -93,7 +114,11 @@ public final class RefundReactions {
                     "Of order " + now.orderId() + ", only these units can still be restocked: "
                             + new TreeMap<>(now.restockable()) + ".");
         }
-        Refund refund = Refund.requested(terms);
+        Refund refund = Refund.requested(
+                terms,
+                alreadyReturned == null || !now.terms().isCard()
+                        ? null
+                        : Long.valueOf(Math.min(alreadyReturned, now.charged()) + terms.amount()));
         return new Outcome.Accepted(Decision.of(now.with(refund), requestOf(refund, now)));
     }
 
@@ -121,7 +146,7 @@ public final class RefundReactions {
                 Refund failed =
                         refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason());
                 Order next = now.with(failed);
-                yield Decision.of(next, refundFailed(failed, next.refundedAmount(), next));
+                yield oncePaid(next, refundFailed(failed, next.refundedAmount(), next));
             }
             case FAILED -> Decision.withoutEvents(now);
             case UNSEEN, COMPLETED -> {
@@ -145,32 +170,17 @@ public final class RefundReactions {
         };
     }
 
-    static Decision reported(RefundReported event, Order now) {
-        if (!isOutside(event.getRefundNo(), now)
-                || !now.status().isConfirmed()
-                || !event.getCurrency().equals(now.terms().currency())
-                || event.getAmount() < 1
-                || event.getAmount() > now.charged()) {
-            throw Reactions.impossible(event, now);
-        }
-        if (now.refund(event.getRefundNo()).isPresent()) {
-            refundOf(event, event.getRefundNo(), event.getAmount(), event.getCurrency(), now);
-            return Decision.withoutEvents(now);
-        }
-        Refund refund = Refund.outside(event.getRefundNo(), event.getAmount());
-        Order next = now.with(refund);
-        return oncePaid(next, refunded(refund, next.refundedAmount(), next));
-    }
-
     /** The events of the outside refunds that arrived before this order was paid. */
     static List<SpecificRecord> deferred(Order justPaid) {
         var events = new ArrayList<SpecificRecord>();
         long total = 0;
         for (Refund refund : justPaid.refunds()) {
-            events.add(refunded(refund, total + refund.amount(), justPaid));
-            if (refund.reversed()) {
+            if (refund.status() == RefundStatus.COMPLETED || refund.reversed()) {
+                events.add(refunded(refund, total + refund.amount(), justPaid));
+            }
+            if (refund.status() == RefundStatus.FAILED) {
                 events.add(refundFailed(refund, total, justPaid));
-            } else {
+            } else if (refund.status() == RefundStatus.COMPLETED) {
                 total += refund.amount();
             }
         }
@@ -184,16 +194,16 @@ public final class RefundReactions {
     /** The requests of all refunds that have no outcome yet. */
     static List<SpecificRecord> openRequests(Order now) {
         return now.refunds().stream()
-                .filter(refund -> refund.status().isOpen())
+                .filter(refund -> refund.status().isOpen() && !refund.reported())
                 .<SpecificRecord>map(refund -> requestOf(refund, now))
                 .toList();
     }
 
-    private static Decision oncePaid(Order next, SpecificRecord event) {
+    static Decision oncePaid(Order next, SpecificRecord event) {
         return next.status().isPaid() ? Decision.of(next, event) : Decision.withoutEvents(next);
     }
 
-    private static Refund refundOf(SpecificRecord event, String refundNo, long amount, String currency, Order now) {
+    static Refund refundOf(SpecificRecord event, String refundNo, long amount, String currency, Order now) {
         return now.refund(refundNo)
                 .filter(refund ->
                         refund.amount() == amount && now.terms().currency().equals(currency))
@@ -208,10 +218,11 @@ public final class RefundReactions {
                 now.terms().currency(),
                 refund.amount(),
                 refund.terms().reason(),
-                refund.terms().restock());
+                refund.terms().restock(),
+                refund.mostReturned());
     }
 
-    private static OrderRefunded refunded(Refund refund, long refundedAmount, Order now) {
+    static OrderRefunded refunded(Refund refund, long refundedAmount, Order now) {
         Terms terms = now.terms();
         return new OrderRefunded(
                 now.orderId(),
@@ -222,7 +233,8 @@ public final class RefundReactions {
                 refund.amount(),
                 refundedAmount,
                 terms.notifyUrl(),
-                terms.eventMetadata());
+                terms.eventMetadata(),
+                now.balance().ofPayer());
     }
 
     private static OrderRefundFailed refundFailed(Refund refund, long refundedAmount, Order now) {
@@ -238,7 +250,8 @@ public final class RefundReactions {
                 terms.notifyUrl(),
                 terms.eventMetadata(),
                 terms.isCard() ? Long.valueOf(refundedAmount) : null,
-                refund.providerReason());
+                refund.providerReason(),
+                now.balance().ofPayer());
     }
 
     private static ImpossibleTransition impossible(SpecificRecord event, Refund refund, Order now) {

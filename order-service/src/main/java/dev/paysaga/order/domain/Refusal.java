@@ -16,6 +16,8 @@ public enum Refusal {
     ORDER_NOT_REFUNDABLE,
     /** The order has a refund with this number and other content. */
     REFUND_NO_CONFLICT,
+    /** More has gone back to the payer, or is pending, than the request says. */
+    ORDER_CHANGED,
     /** Together with all refunds that are open or completed, it exceeds the captured amount. */
     REFUND_EXCEEDS_CAPTURED,
     /** Together with all units that came back or may still come back, it exceeds the committed units. */

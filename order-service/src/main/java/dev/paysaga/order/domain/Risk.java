@@ -46,6 +46,11 @@ public record Risk(@Nullable Review review, List<Dispute> disputes) {
         return disputes.stream().anyMatch(dispute -> dispute.open() || dispute.withdrawn() > 0);
     }
 
+    /** What disputes have taken and not reinstated, in minor units. */
+    long withdrawn() {
+        return disputes.stream().mapToLong(Dispute::withdrawn).sum();
+    }
+
     /** For the optional field of events, which is null unless the order is at risk. */
     @Nullable
     Boolean eventAtRisk() {

@@ -1,6 +1,7 @@
 package dev.paysaga.order.domain;
 
 import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.ArrayList;
@@ -47,6 +48,9 @@ public final class WorkOrderReactions {
      */
     public static Decision resolve(ResolveWorkOrder command, OpenWorkOrder workOrder, Order now) {
         requireSameSubject(command, workOrder);
+        if (!(WorkOrderKind.of(workOrder.kind()) instanceof WorkOrderKind kind && kind.takes(command.getAction()))) {
+            throw impossible(command, "work order " + workOrder.kind() + " of order " + now.orderId());
+        }
         Decision decision = switch (command.getAction()) {
             case RESEND -> Reactions.resend(now);
             case WRITE_OFF -> Decision.withoutEvents(now);

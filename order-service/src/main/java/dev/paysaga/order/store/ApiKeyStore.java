@@ -77,6 +77,18 @@ public final class ApiKeyStore {
                 (row, number) -> row.getString(1));
     }
 
+    /** The ids of the merchants with keys or orders that differ from this one in case at most. It reads one order per merchant. */
+    public List<String> spellings(String merchantId) {
+        return jdbc.query("""
+                with recursive sellers (id) as (
+                    select min(merchant_id) from orders
+                    union all
+                    select (select min(merchant_id) from orders where merchant_id > id) from sellers where id is not null)
+                select id from (select id from sellers union select merchant_id from api_keys where revoked_at is null) known
+                where lower(id) = lower(?) order by 1
+                """, (row, number) -> row.getString(1), merchantId);
+    }
+
     /** Newest first; a null filter matches all. */
     public List<ApiKey> list(@Nullable String merchantId, @Nullable String name, @Nullable UUID after, int limit) {
         return jdbc.query("""

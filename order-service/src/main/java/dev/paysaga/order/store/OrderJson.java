@@ -1,5 +1,6 @@
 package dev.paysaga.order.store;
 
+import dev.paysaga.order.domain.BalanceFacts;
 import dev.paysaga.order.domain.Capture;
 import dev.paysaga.order.domain.CardProgress;
 import dev.paysaga.order.domain.CardTerms;
@@ -75,6 +76,14 @@ final class OrderJson {
 
     static Risk readRisk(@Nullable String json) {
         return json == null ? Risk.NONE : JSON.readValue(json, Risk.class);
+    }
+
+    static @Nullable String facts(BalanceFacts facts) {
+        return facts.equals(BalanceFacts.NONE) ? null : JSON.writeValueAsString(facts);
+    }
+
+    static BalanceFacts readFacts(@Nullable String json) {
+        return json == null ? BalanceFacts.NONE : JSON.readValue(json, BalanceFacts.class);
     }
 
     static @Nullable String captures(CardProgress card) {

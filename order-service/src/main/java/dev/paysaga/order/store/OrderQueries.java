@@ -23,8 +23,18 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OrderQueries {
 
+    /** Only these two states can have open refunds, so no other order takes a lookup. */
+    private static final String OPEN_REFUNDS = """
+            case when state in (%d, %d)
+                 then (select sum(r.amount) from refunds r where r.order_id = orders.order_id and r.state in (%d, %d))
+            end as open_refunds""".formatted(
+                    OrderStatus.REFUNDING.code(),
+                    OrderStatus.CONFIRMED.code(),
+                    RefundStatus.REQUESTED.code(),
+                    RefundStatus.SUSPENDED.code());
+
     /** What {@link #order} reads. */
-    static final String COLUMNS = "order_id, " + OrderRow.TERMS + ", " + OrderRow.CARD + """
+    static final String COLUMNS = "order_id, " + OrderRow.TERMS + ", " + OrderRow.CARD + ", " + OPEN_REFUNDS + """
             , state, reason, short_sku, refunded_amount, created_at, updated_at, version,
             case when action_url is not null then deadline_at end as action_expires_at
             """;
@@ -33,7 +43,7 @@ public final class OrderQueries {
 
     private static final String REFUNDS = """
             select r.order_id, r.refund_no, r.state, o.currency, r.amount, r.reason, r.failure, r.restock,
-                   r.created_at, r.updated_at, r.version, r.reversed, r.provider_reason
+                   r.created_at, r.updated_at, r.version, r.reversed, r.provider_reason, r.reported, r.most_returned
               from refunds r
               join orders o using (order_id)
              where r.order_id = ? and o.merchant_id = ?""";
@@ -193,7 +203,9 @@ public final class OrderQueries {
                 row.getInt("version"),
                 OrderRow.card(row),
                 OrderRow.risk(row),
-                Rows.instant(row.getTimestamp("action_expires_at")));
+                Rows.instant(row.getTimestamp("action_expires_at")),
+                OrderRow.facts(row),
+                row.getLong("open_refunds"));
     }
 
     private static StoredRefund refund(ResultSet row, int number) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.paysaga.order.store;
 
 import dev.paysaga.order.domain.Ack;
+import dev.paysaga.order.domain.BalanceFacts;
 import dev.paysaga.order.domain.CardProgress;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
@@ -29,14 +30,15 @@ record OrderRow(
         @Nullable Instant deadline,
         @Nullable String shortSku,
         CardProgress card,
-        Risk risk) {
+        Risk risk,
+        BalanceFacts facts) {
 
     /** What {@link #terms(ResultSet)} reads. */
     static final String TERMS =
             "merchant_id, out_trade_no, payer_account_id, currency, amount, lines, notify_url, payment, metadata";
 
-    /** What {@link #card(ResultSet)} and {@link #risk(ResultSet)} read. */
-    static final String CARD = "action_url, capture_before, captures, captured_amount, processing, risk";
+    /** What {@link #card(ResultSet)}, {@link #risk(ResultSet)} and {@link #facts(ResultSet)} read. */
+    static final String CARD = "action_url, capture_before, captures, captured_amount, processing, risk, balance_facts";
 
     /** What {@link #read} reads. */
     static final String COLUMNS = "order_id, " + TERMS + ", " + CARD + """
@@ -54,7 +56,8 @@ record OrderRow(
                 Rows.instant(row.getTimestamp("deadline_at")),
                 row.getString("short_sku"),
                 card(row),
-                risk(row));
+                risk(row),
+                facts(row));
     }
 
     static Terms terms(ResultSet row) throws SQLException {
@@ -83,8 +86,12 @@ record OrderRow(
         return OrderJson.readRisk(row.getString("risk"));
     }
 
+    static BalanceFacts facts(ResultSet row) throws SQLException {
+        return OrderJson.readFacts(row.getString("balance_facts"));
+    }
+
     Order order(List<Refund> refunds) {
-        return new Order(orderId, terms, status, reason, acks, refunds, version, shortSku, card, risk);
+        return new Order(orderId, terms, status, reason, acks, refunds, version, shortSku, card, risk, facts);
     }
 
     private static Set<Ack> acks(ResultSet row) throws SQLException {

@@ -69,6 +69,7 @@ public final class OrderStore {
                    payment_voided = c.payment_voided, refunded_amount = c.refunded_amount, version = c.version,
                    action_url = c.action_url, capture_before = c.capture_before, captures = c.captures,
                    captured_amount = c.captured_amount, processing = c.processing, risk = c.risk, updated_at = now(),
+                   balance_facts = c.balance_facts,
                    deadline_at = case when c.same_deadline then o.deadline_at
                                       else coalesce(c.deadline, now() + c.wait * interval '1 millisecond') end
               from unnest({arrays}) as c ({columns})
@@ -93,7 +94,8 @@ public final class OrderStore {
             .jsonb("captures", change -> OrderJson.captures(change.after().card()))
             .bigint("captured_amount", change -> change.after().card().capturedAmount())
             .bool("processing", change -> change.after().card().processing())
-            .jsonb("risk", change -> OrderJson.risk(change.after().risk()));
+            .jsonb("risk", change -> OrderJson.risk(change.after().risk()))
+            .jsonb("balance_facts", change -> OrderJson.facts(change.after().facts()));
 
     private final JdbcOperations jdbc;
     private final OrderReader reader;

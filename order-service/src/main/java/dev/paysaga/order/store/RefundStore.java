@@ -26,11 +26,12 @@ final class RefundStore {
     private static final BatchStatement<ChangedRefund> SAVE = new BatchStatement<ChangedRefund>("""
             insert into refunds as r ({columns})
             select c.order_id, c.refund_no, c.amount, c.reason, c.restock::jsonb, c.state, c.failure, c.version, c.reversed,
-                   c.provider_reason
+                   c.provider_reason, c.reported, c.most_returned
               from unnest({arrays}) as c ({columns})
             on conflict (order_id, refund_no) do update
                set state = excluded.state, failure = excluded.failure, version = excluded.version,
-                   reversed = excluded.reversed, provider_reason = excluded.provider_reason, updated_at = now()
+                   reversed = excluded.reversed, provider_reason = excluded.provider_reason, updated_at = now(),
+                   amount = excluded.amount, reason = excluded.reason, restock = excluded.restock, reported = excluded.reported
              where r.version < excluded.version
             """)
             .uuid("order_id", ChangedRefund::orderId)
@@ -42,7 +43,9 @@ final class RefundStore {
             .text("failure", row -> row.refund().failure())
             .integer("version", row -> row.refund().version())
             .bool("reversed", row -> row.refund().reversed())
-            .text("provider_reason", row -> row.refund().providerReason());
+            .text("provider_reason", row -> row.refund().providerReason())
+            .bool("reported", row -> row.refund().reported())
+            .bigint("most_returned", row -> row.refund().mostReturned());
 
     private static final BatchStatement<RefundTransition> LOG = new BatchStatement<RefundTransition>("""
             insert into refund_events ({columns}, event_type, causation_id, actor_kind, actor)
@@ -67,7 +70,8 @@ final class RefundStore {
         if (!orderIds.isEmpty()) {
             jdbc.query(
                     """
-                    select order_id, refund_no, amount, reason, restock, state, failure, version, reversed, provider_reason
+                    select order_id, refund_no, amount, reason, restock, state, failure, version, reversed, provider_reason,
+                           reported, most_returned
                       from refunds
                      where order_id = any(?)
                      order by created_at, refund_no
@@ -103,6 +107,8 @@ final class RefundStore {
                 row.getString("failure"),
                 row.getInt("version"),
                 row.getBoolean("reversed"),
-                row.getString("provider_reason"));
+                row.getString("provider_reason"),
+                row.getBoolean("reported"),
+                row.getObject("most_returned", Long.class));
     }
 }

@@ -1,11 +1,14 @@
 package dev.paysaga.order.store;
 
+import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.order.domain.BalanceFacts;
 import dev.paysaga.order.domain.CardProgress;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Risk;
 import dev.paysaga.order.domain.Terms;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt by the database's clock
  * @param updatedAt by the database's clock
  * @param actionExpiresAt until when the payer can pay; null unless the order waits for the payer
+ * @param openRefunds the sum of the refunds without an outcome, in minor units
  */
 public record StoredOrder(
         UUID orderId,
@@ -31,7 +35,18 @@ public record StoredOrder(
         int version,
         CardProgress card,
         Risk risk,
-        @Nullable Instant actionExpiresAt) {
+        @Nullable Instant actionExpiresAt,
+        BalanceFacts facts,
+        long openRefunds) {
+
+    /** What the payer was charged, in minor units; 0 until then, and for a canceled order. */
+    public long capturedAmount() {
+        return Objects.requireNonNullElse(card.capturedAmount(), status.isPaid() ? terms.amount() : 0L);
+    }
+
+    public PaymentBalance balance() {
+        return facts.balance(status, capturedAmount(), refundedAmount, openRefunds, risk);
+    }
 
     /** An order that was placed at this moment. */
     public static StoredOrder placed(Order order, Instant at) {
@@ -47,6 +62,8 @@ public record StoredOrder(
                 order.version(),
                 order.card(),
                 order.risk(),
-                null);
+                null,
+                order.facts(),
+                0);
     }
 }

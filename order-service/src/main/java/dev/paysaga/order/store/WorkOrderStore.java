@@ -70,7 +70,7 @@ public final class WorkOrderStore {
         boolean parked = workOrder.kind().equals(ParkingLot.WORK_ORDER_KIND);
         return new OpenWorkOrder(
                 workOrder.aggregateId(),
-                parked,
+                workOrder.kind(),
                 parked && parkingLot.waitingFor(workOrder).isPresent());
     }
 }

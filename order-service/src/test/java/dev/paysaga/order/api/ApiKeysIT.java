@@ -8,6 +8,7 @@ import dev.paysaga.testkit.TestTokens;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,19 @@ class ApiKeysIT extends OrderTestBase {
         await(() -> status(madeUp) == 401 && lookup.isKnown(key));
 
         assertThat(List.of(madeUp, secret(revoked))).noneMatch(lookup::isKnown);
+    }
+
+    @Test
+    void a_merchant_id_in_another_case_gets_no_key() throws Exception {
+        secret(create(admin, "shop", "orders:read"));
+
+        assertThat(call(
+                                "POST",
+                                KEYS,
+                                body(merchant.toUpperCase(Locale.ROOT), "till", "[\"orders:read\"]", "2999-01-31"),
+                                admin)
+                        .body())
+                .contains("merchant-id-taken", "The merchant " + merchant + " exists");
     }
 
     @Test

@@ -55,7 +55,8 @@ class OrderApiIT extends OrderTestBase {
                         "captures",
                         "atRisk",
                         "review",
-                        "disputes");
+                        "disputes",
+                        "payerBalance");
         assertThat(order.get("status").asString()).isEqualTo("CREATED");
         assertThat(order.get("amount").asLong()).isEqualTo(600);
         assertThat(order.get("reason").isNull()).isTrue();

@@ -4,12 +4,14 @@ import dev.paysaga.events.CaptureFailed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentDisputed;
 import dev.paysaga.events.PaymentProcessing;
 import dev.paysaga.events.PaymentReviewed;
 import dev.paysaga.events.PaymentVoided;
+import dev.paysaga.events.PendingRefund;
 import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
@@ -84,12 +86,20 @@ final class CardOrders {
                                 null,
                                 words.length > 3 ? List.of(new RestockLine("tea", Long.valueOf(words[3]))) : List.of()),
                         now);
+            case "conditional" ->
+                RefundReactions.request(
+                        new RefundTerms("C", Long.parseLong(words[1]), null, List.of()), Long.valueOf(words[2]), now);
             case "time-out" -> new Outcome.Accepted(Reactions.timeOut(now));
             case "stuck" -> new Outcome.Accepted(Reactions.stuck(now, EXPIRY));
             case "resend" -> new Outcome.Accepted(Reactions.resend(now));
             default ->
                 new Outcome.Accepted(Reactions.on(event(words, now.terms().amount()), now));
         };
+    }
+
+    private static PaymentBalanceChanged balance(
+            long taken, long elsewhere, long promised, List<PendingRefund> pending, int version) {
+        return new PaymentBalanceChanged(ID, SHOP, "EUR", taken, 0L, elsewhere, promised, 0L, pending, version);
     }
 
     private static SpecificRecord event(String[] words, long total) {
@@ -122,6 +132,11 @@ final class CardOrders {
                         EXPIRY,
                         Integer.valueOf(words[3]),
                         words.length > 4 ? Boolean.valueOf(words[4].equals("open")) : null);
+            case "PaymentBalanceChanged" ->
+                balance(0, 0, 0, List.of(new PendingRefund(words[1], Long.valueOf(words[2]))), 1);
+            case "taken" -> balance(Long.parseLong(words[1]), 0, 0, List.of(), 1);
+            case "promised" -> balance(0, 0, Long.parseLong(words[1]), List.of(), 2);
+            case "paidElsewhere" -> balance(0, Long.parseLong(words[1]), Long.parseLong(words[1]), List.of(), 3);
             case "CaptureFailed" -> new CaptureFailed(ID, SHOP, words[1], "card_declined");
             case "RefundReported" -> new RefundReported(ID, SHOP, words[1], "EUR", Long.valueOf(words[2]));
             case "RefundCompleted" -> new RefundCompleted(ID, SHOP, words[1], "EUR", Long.valueOf(words[2]), List.of());

@@ -31,7 +31,8 @@ class CardReactionsTest {
             "CaptureFailed",
             "PaymentDisputed",
             "PaymentReviewed",
-            "RefundReported");
+            "RefundReported",
+            "PaymentBalanceChanged");
 
     private static final String CAPTURING = "PaymentAuthorized, capture C1";
     private static final String CONFIRMED = CAPTURING + ", PaymentCaptured 700";
@@ -71,7 +72,7 @@ class CardReactionsTest {
             PaymentReviewed OPEN 1  | 10+     | 20+   | 25+        | 27+       | 30+       | 40+  | 50+       | 51+
             RefundReported ~a 250   | !       | !     | !          | !         | 30        | 61+  | !         | !
             RefundReported ~a 701   | !       | !     | !          | !         | !         | !    | !         | !
-            RefundReported R1 250   | !       | !     | !          | !         | !         | !    | !         | !
+            RefundReported R1 250   | !       | !     | !          | !         | 30        | 61+  | !         | !
             capture C1              | no      | no    | 27+        | -         | -         | -    | no        | no
             capture C1 all          | no      | no    | 27+        | no        | no        | no   | no        | no
             capture C2              | no      | no    | 27+        | no        | no        | no   | no        | no

@@ -8,6 +8,7 @@ import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Reactions;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,9 @@ public record OrderChange(
 
     public Outcome decide(Order order) {
         if (refund != null) {
-            return RefundReactions.request(valid(refund.validate()), order);
+            return refund.alreadyReturned() == null
+                    ? RefundReactions.requestByOperator(valid(refund.validate()), order)
+                    : RefundReactions.request(valid(refund.validate()), refund.alreadyReturned(), order);
         }
         return capture == null ? Reactions.cancel(order) : CardReactions.capture(valid(capture.validate()), order);
     }
@@ -36,6 +39,15 @@ public record OrderChange(
         return refund == null
                 ? order.terms().amount()
                 : valid(refund.validate()).amount();
+    }
+
+    /** For its work order. The cause is REFUND, CAPTURE or CANCEL. */
+    public Subject subject(Order order) {
+        String cause = refund != null ? "REFUND" : capture != null ? "CAPTURE" : "CANCEL";
+        long amount = capture != null && decide(order) instanceof Outcome.Accepted(Decision decision)
+                ? decision.order().card().open().orElseThrow().amount()
+                : stake(order);
+        return new Subject(orderId, order.terms().outTradeNo(), order.terms().currency(), amount, cause);
     }
 
     /** For the operator who approves it. */
@@ -52,8 +64,7 @@ public record OrderChange(
                             .collect(Collectors.joining())
                     + (terms.reason() == null ? "" : " Reason: " + terms.reason());
         }
-        if (capture != null && decide(order) instanceof Outcome.Accepted(Decision decision)) {
-            long captured = decision.order().card().open().orElseThrow().amount();
+        if (capture != null && subject(order).amount() instanceof Long captured) {
             return "Capture " + Amounts.format(captured, currency) + " of " + about + ".";
         }
         return (capture == null ? "Cancel " : "Capture ") + about + ".";

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param amount in minor units of the order's currency
  * @param reason the merchant's own words; optional
  * @param restock units that go back into stock; optional
+ * @param alreadyReturned what the caller knows to have gone back to the payer, or to be pending; optional. If it is more, nothing is refunded
  */
 public record RefundRequest(
         @Text(pattern = Names.PATTERN, minLength = 1, maxLength = Names.LONGEST) @Nullable
@@ -23,7 +24,17 @@ public record RefundRequest(
 
         @Nullable Long amount,
         @Text(maxLength = LONGEST_REASON) @Nullable String reason,
-        @Nullable List<@Nullable Line> restock) {
+        @Nullable List<@Nullable Line> restock,
+        @Nullable Long alreadyReturned) {
+
+    /** Without a condition. */
+    public RefundRequest(
+            @Nullable String refundNo,
+            @Nullable Long amount,
+            @Nullable String reason,
+            @Nullable List<@Nullable Line> restock) {
+        this(refundNo, amount, reason, restock, null);
+    }
 
     private static final int MOST_LINES = 100;
     private static final int LONGEST_REASON = 500;
@@ -47,6 +58,9 @@ public record RefundRequest(
         long back = check.atLeast(1, "amount", amount);
         String why = check.text(LONGEST_REASON, "reason", reason);
         List<RestockLine> merged = merged(check);
+        if (alreadyReturned != null) {
+            check.atLeast(0, "alreadyReturned", alreadyReturned);
+        }
         return check.failed() ? check.invalid() : new Validation.Valid<>(new RefundTerms(number, back, why, merged));
     }
 

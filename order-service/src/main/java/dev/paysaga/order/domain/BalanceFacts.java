@@ -1,0 +1,43 @@
+package dev.paysaga.order.domain;
+
+import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.events.PaymentBalanceChanged;
+
+/**
+ * What the last PaymentBalanceChanged of a card order has reported; that event explains the amounts. Stored as JSON, so components must
+ * keep their names.
+ */
+public record BalanceFacts(long taken, long refunded, long paidElsewhere, long promised, long unintended, int version) {
+
+    public static final BalanceFacts NONE = new BalanceFacts(0, 0, 0, 0, 0, 0);
+
+    static BalanceFacts of(PaymentBalanceChanged event) {
+        return new BalanceFacts(
+                event.getTaken(),
+                event.getRefunded(),
+                event.getPaidElsewhere(),
+                event.getPromised(),
+                event.getUnintended(),
+                event.getVersion());
+    }
+
+    /**
+     * The order's balance, from these facts and its own. A canceled order has neither a capture nor refunds of its own.
+     *
+     * @param captured 0 until the order knows of the capture
+     * @param completed the sum of its completed refunds
+     * @param open the sum of its open refunds
+     */
+    public PaymentBalance balance(OrderStatus status, long captured, long completed, long open, Risk risk) {
+        return new PaymentBalance(
+                status.isCanceling(),
+                captured + taken,
+                completed + refunded,
+                open,
+                // A dispute can overtake the report of a canceled order's capture.
+                captured + taken == 0 ? 0 : risk.withdrawn(),
+                paidElsewhere,
+                promised,
+                unintended);
+    }
+}
