@@ -443,7 +443,8 @@ class WebhookDeliveriesIT {
                 .query(UUID.class)
                 .single();
         for (WorkOrderKind kind : WorkOrderKind.values()) {
-            if (!"notification".equals(kind.service())) {
+            // The starter resolves proposals.
+            if (!"notification".equals(kind.service()) || kind == WorkOrderKind.WEBHOOK_PROPOSED) {
                 continue;
             }
             UUID id = newId();

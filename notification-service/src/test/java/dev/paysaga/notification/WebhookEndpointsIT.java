@@ -42,7 +42,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** The management of endpoints and secrets over HTTP. Every test has a merchant of its own. */
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-        properties = {"saga.consumer.enabled=false", "paysaga.webhooks.allow=127.0.0.0/8"})
+        properties = {
+            "saga.consumer.enabled=false",
+            "paysaga.webhooks.allow=127.0.0.0/8",
+            "saga.ops.approval-limits.EUR=10.00"
+        })
 @ExtendWith(OutputCaptureExtension.class)
 class WebhookEndpointsIT {
 
@@ -432,6 +436,27 @@ class WebhookEndpointsIT {
                 "GET", "/v1/merchants/" + merchant + "/webhook-endpoints", TestTokens.operatorToken("ops:read"), ""));
         assertThat(listed.findValuesAsString("url")).containsExactly("https://shop.example/hooks");
         assertThat(listed.path("mayBeSetUp").asBoolean()).isFalse();
+    }
+
+    @Test
+    void the_endpoint_of_a_merchant_with_orders_needs_a_second_operator() {
+        jdbc.sql("""
+                insert into notifications (notification_id, merchant_id, order_id, out_trade_no, kind, payload)
+                values (gen_random_uuid(), ?, gen_random_uuid(), 'T-1', 'OrderPaid', '{}')""").param(merchant).update();
+
+        String workOrder = "/v1/work-orders/"
+                + body(setUp(URL).expectStatus().isEqualTo(409))
+                        .path("workOrderId")
+                        .asString();
+        String second = TestTokens.tokenWith(Map.of("sub", "second", "scope", "ops"));
+        String proposal =
+                body(exchange("GET", workOrder, second, "")).at("/proposal/id").asString();
+        exchange("POST", workOrder + "/approval", second, "{\"proposalId\": \"" + proposal + "\"}")
+                .expectStatus()
+                .isOk();
+
+        setUp("{\"url\": \"https://other.example/\"}").expectStatus().isEqualTo(409);
+        assertThat(body(setUp(URL)).path("secret").asString()).startsWith("whsec_");
     }
 
     private ResponseSpec setUp(String body) {

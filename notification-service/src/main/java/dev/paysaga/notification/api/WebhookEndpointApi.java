@@ -6,6 +6,7 @@ import dev.paysaga.notification.DeliveryService.Recovery;
 import dev.paysaga.notification.EndpointService;
 import dev.paysaga.notification.EndpointService.Settings;
 import dev.paysaga.notification.EndpointService.Stored;
+import dev.paysaga.notification.SetUpApprovals;
 import dev.paysaga.notification.WebhookProperties;
 import dev.paysaga.notification.api.HeaderRules.BasicAuth;
 import dev.paysaga.notification.client.WebhookResponse;
@@ -14,6 +15,7 @@ import dev.paysaga.notification.domain.WebhookType;
 import dev.paysaga.notification.store.Endpoint;
 import dev.paysaga.saga.openapi.ApiOperation;
 import dev.paysaga.saga.openapi.Text;
+import dev.paysaga.saga.ops.ApprovalRequired;
 import dev.paysaga.saga.ops.OpsProperties;
 import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.FieldError;
@@ -28,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -72,10 +75,16 @@ class WebhookEndpointApi {
     private final EndpointService endpoints;
     private final DeliveryService deliveries;
     private final OpsProperties ops;
+    private final SetUpApprovals approvals;
     private final boolean insecure;
 
     WebhookEndpointApi(
-            EndpointService endpoints, DeliveryService deliveries, WebhookProperties properties, OpsProperties ops) {
+            EndpointService endpoints,
+            DeliveryService deliveries,
+            WebhookProperties properties,
+            OpsProperties ops,
+            SetUpApprovals approvals) {
+        this.approvals = approvals;
         this.ops = ops;
         this.endpoints = endpoints;
         this.deliveries = deliveries;
@@ -139,7 +148,7 @@ class WebhookEndpointApi {
     @ApiOperation(
             value = "Creates a merchant's first endpoint, or replaces a new and unused one; returns its secret",
             idempotencyKey = false,
-            problems = {"409 endpoint-in-use", "409 webhooks-not-configured"})
+            problems = {ApprovalRequired.PROBLEM, "409 endpoint-in-use", "409 webhooks-not-configured"})
     @PreAuthorize("hasAuthority('SCOPE_ops')")
     ResponseEntity<DefaultEndpoint> setUp(
             @PathVariable String merchantId, @RequestBody FirstEndpoint first, Caller caller) {
@@ -149,7 +158,15 @@ class WebhookEndpointApi {
                 "saga.idempotency.excluded-paths must contain this route");
         Settings settings =
                 new EndpointSettings(first.url(), null, null, null, null).check(Endpoint.DEFAULT, false, insecure);
-        Stored stored = endpoints.setUp(EndpointOwner.named(merchantId), settings, caller.subject());
+        String merchant = EndpointOwner.named(merchantId);
+        if (endpoints.mayBeSetUp(merchant)
+                && approvals
+                                .proposeIfNeeded(new SetUpApprovals.SetUp(merchant, settings.url()), caller.subject())
+                                .orElse(null)
+                        instanceof UUID workOrder) {
+            return ApprovalRequired.response(workOrder);
+        }
+        Stored stored = endpoints.setUp(merchant, settings, caller.subject());
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
                 .body(new DefaultEndpoint(view(stored.endpoint()), stored.newSecret()));

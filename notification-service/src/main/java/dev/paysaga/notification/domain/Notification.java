@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderId the order it is about
  * @param outTradeNo the merchant's own number of that order
  * @param kind what happened
- * @param reference the refund, capture or version of a dispute or review that it is about; null for the order as a whole
+ * @param reference the refund, capture or version of a dispute, review or balance that it is about; null for the order as a whole
  * @param notifyUrl where to send it instead of the merchant's endpoint; null for the endpoint
  * @param data further details by name: text, amounts as whole minor units, and the order's metadata
  */
@@ -48,7 +48,8 @@ public record Notification(
         OrderCaptureFailed(true),
         OrderDisputed(true),
         OrderReviewed(true),
-        OrderProcessing(false);
+        OrderProcessing(false),
+        OrderBalanceChanged(true);
 
         private final boolean hasReference;
 
@@ -62,7 +63,8 @@ public record Notification(
                     || this == OrderCaptureFailed
                     || this == OrderDisputed
                     || this == OrderReviewed
-                    || this == OrderProcessing;
+                    || this == OrderProcessing
+                    || this == OrderBalanceChanged;
         }
     }
 }

@@ -4,6 +4,7 @@ import static dev.paysaga.notification.domain.WebhookEvent.toOperators;
 
 import dev.paysaga.events.EventParked;
 import dev.paysaga.events.OrderAuthorized;
+import dev.paysaga.events.OrderBalanceChanged;
 import dev.paysaga.events.OrderCaptureFailed;
 import dev.paysaga.events.OrderClosed;
 import dev.paysaga.events.OrderDisputed;
@@ -12,6 +13,7 @@ import dev.paysaga.events.OrderProcessing;
 import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderReviewed;
+import dev.paysaga.events.PayerBalance;
 import dev.paysaga.events.SagaStuck;
 import dev.paysaga.events.Topics;
 import dev.paysaga.events.WorkOrderKind;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * OrderCaptureFailed currency, amount, reason           order and capture
  * OrderDisputed      the dispute                        order, dispute and version
  * OrderReviewed      the review                         order, review and version
+ * OrderBalanceChanged currency                          order and version
  * </pre>
  *
  * <p>There are no states. {@code NotificationStore} records each outcome once, even if it is announced again under another
@@ -56,12 +59,15 @@ public final class Reactions {
             .on(OrderCaptureFailed.class, (e, time) -> on(e))
             .on(OrderDisputed.class, (e, time) -> on(e))
             .on(OrderReviewed.class, (e, time) -> on(e))
+            .on(OrderBalanceChanged.class, (e, time) -> on(e))
             .on(WorkOrderOpened.class, Reactions::opened)
             .on(
                     WorkOrderResolved.class,
                     (e, time) -> toOperators(WebhookType.WORK_ORDER_RESOLVED, e.getOrderId(), e, time))
             .on(SagaStuck.class, (e, time) -> toOperators(WebhookType.ORDER_STUCK, e.getOrderId(), e, time))
             .on(EventParked.class, Reactions::parked);
+
+    private static final PayerBalance NOTHING_TAKEN = new PayerBalance(0L, 0L, 0L);
 
     private Reactions() {}
 
@@ -90,7 +96,7 @@ public final class Reactions {
                 Kind.OrderPaid,
                 null,
                 paid.getNotifyUrl(),
-                with(paid.getMetadata(), data));
+                with(paid.getMetadata(), paid.getPayerBalance(), data));
     }
 
     public static Notification on(OrderClosed closed) {
@@ -101,7 +107,7 @@ public final class Reactions {
                 Kind.OrderClosed,
                 null,
                 closed.getNotifyUrl(),
-                with(closed.getMetadata(), Map.of("reason", closed.getReason())));
+                with(closed.getMetadata(), closed.getPayerBalance(), Map.of("reason", closed.getReason())));
     }
 
     public static Notification on(OrderRefunded refunded) {
@@ -114,7 +120,7 @@ public final class Reactions {
                 Kind.OrderRefunded,
                 refunded.getRefundNo(),
                 refunded.getNotifyUrl(),
-                with(refunded.getMetadata(), data));
+                with(refunded.getMetadata(), refunded.getPayerBalance(), data));
     }
 
     public static Notification on(OrderRefundFailed failed) {
@@ -129,7 +135,7 @@ public final class Reactions {
                 Kind.OrderRefundFailed,
                 failed.getRefundNo(),
                 failed.getNotifyUrl(),
-                with(failed.getMetadata(), data));
+                with(failed.getMetadata(), failed.getPayerBalance(), data));
     }
 
     public static Notification on(OrderProcessing processing) {
@@ -140,7 +146,7 @@ public final class Reactions {
                 Kind.OrderProcessing,
                 null,
                 processing.getNotifyUrl(),
-                with(processing.getMetadata(), money(processing.getCurrency(), processing.getAmount())));
+                with(processing.getMetadata(), NOTHING_TAKEN, money(processing.getCurrency(), processing.getAmount())));
     }
 
     public static Notification on(OrderAuthorized held) {
@@ -155,7 +161,7 @@ public final class Reactions {
                 Kind.OrderAuthorized,
                 null,
                 held.getNotifyUrl(),
-                with(held.getMetadata(), data));
+                with(held.getMetadata(), NOTHING_TAKEN, data));
     }
 
     public static Notification on(OrderCaptureFailed failed) {
@@ -169,7 +175,7 @@ public final class Reactions {
                 Kind.OrderCaptureFailed,
                 failed.getCaptureNo(),
                 failed.getNotifyUrl(),
-                with(failed.getMetadata(), data));
+                with(failed.getMetadata(), NOTHING_TAKEN, data));
     }
 
     public static Notification on(OrderDisputed dispute) {
@@ -187,7 +193,7 @@ public final class Reactions {
                 Kind.OrderDisputed,
                 dispute.getDisputeId() + "/" + dispute.getVersion(),
                 dispute.getNotifyUrl(),
-                with(dispute.getMetadata(), data));
+                with(dispute.getMetadata(), dispute.getPayerBalance(), data));
     }
 
     public static Notification on(OrderReviewed review) {
@@ -203,11 +209,24 @@ public final class Reactions {
                 Kind.OrderReviewed,
                 review.getReviewId() + "/" + review.getVersion(),
                 review.getNotifyUrl(),
-                with(review.getMetadata(), data));
+                with(review.getMetadata(), review.getPayerBalance(), data));
     }
 
-    private static Map<String, Object> with(@Nullable Map<String, String> metadata, Map<String, Object> data) {
+    public static Notification on(OrderBalanceChanged changed) {
+        return new Notification(
+                changed.getMerchantId(),
+                changed.getOrderId(),
+                changed.getOutTradeNo(),
+                Kind.OrderBalanceChanged,
+                String.valueOf(changed.getVersion()),
+                changed.getNotifyUrl(),
+                with(changed.getMetadata(), changed.getPayerBalance(), Map.of("currency", changed.getCurrency())));
+    }
+
+    private static Map<String, Object> with(
+            @Nullable Map<String, String> metadata, @Nullable PayerBalance balance, Map<String, Object> data) {
         var all = new LinkedHashMap<>(data);
+        putIfKnown(all, "payerBalance", WebhookEvent.plain(balance));
         putIfKnown(all, "metadata", metadata);
         return all;
     }

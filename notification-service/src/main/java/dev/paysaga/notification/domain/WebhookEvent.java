@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The content of a webhook.
  *
  * <pre>
- * type                  data besides orderId, outTradeNo, merchantId, metadata and sequence
+ * type                  data besides orderId, outTradeNo, merchantId, payerBalance, metadata and sequence
  * order.paid            status, currency, amount; for cards atRisk, reviewStatus
  * order.closed          status, reason
  * order.refunded        status, refundNo, currency, amount, refundedAmount
@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * order.capture_failed  status, captureNo, currency, amount, reason
  * payment.disputed      disputeId, disputeStatus, currency, amount, withdrawn, dueBy, open, atRisk
  * payment.reviewed      reviewId, reviewStatus, reason, atRisk
+ * order.balance_changed currency
  * to operators          the fields of the event, and nothing else
  * </pre>
  *
@@ -105,8 +106,9 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
                         "open",
                         "atRisk");
             case OrderReviewed -> copy(notification, data, "reviewId", "reviewStatus", "reason", "atRisk");
+            case OrderBalanceChanged -> copy(notification, data, "currency");
         }
-        copy(notification, data, "metadata");
+        copy(notification, data, "payerBalance", "metadata");
         data.put("sequence", sequence);
         return new WebhookEvent(WebhookType.of(notification.kind()), time, notification.orderId(), data);
     }
@@ -122,18 +124,22 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
         body.put("type", type.published());
         body.put("timestamp", TIME.format(timestamp));
         if (type.isFor(true) || type == WebhookType.PING) {
-            body.put("text", new WebhookText(type, data).summary());
+            body.put("text", new WebhookText(type, data).forChat());
         }
         body.put("data", data);
         return body;
     }
 
     static WebhookEvent toOperators(WebhookType type, UUID subject, SpecificRecord event, Instant time) {
+        return new WebhookEvent(type, time, subject, fields(event));
+    }
+
+    private static Map<String, @Nullable Object> fields(SpecificRecord event) {
         var data = new LinkedHashMap<String, @Nullable Object>();
         for (Schema.Field field : event.getSchema().getFields()) {
             data.put(field.name(), plain(event.get(field.pos())));
         }
-        return new WebhookEvent(type, time, subject, data);
+        return data;
     }
 
     static @Nullable Object plain(@Nullable Object value) {
@@ -142,6 +148,7 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
             case Number number -> number;
             case Boolean flag -> flag;
             case Map<?, ?> metadata -> new TreeMap<Object, Object>(metadata);
+            case SpecificRecord part -> fields(part);
             case Instant time -> TIME.format(time);
             default -> limited(value.toString());
         };

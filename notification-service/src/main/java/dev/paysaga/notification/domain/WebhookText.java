@@ -1,9 +1,14 @@
 package dev.paysaga.notification.domain;
 
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.WorkOrderKind;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) {
 
-    private static final Set<String> AMOUNTS = Set.of("amount", "refundedAmount", "withdrawn");
-    private static final Set<String> OMITTED = Set.of("currency", "sequence");
+    private static final Set<String> AMOUNTS =
+            Set.of("amount", "refundedAmount", "withdrawn", "taken", "returned", "owedToPayer");
+    private static final Set<String> OMITTED = Set.of("currency", "sequence", "subject");
     private static final Map<String, String> LABELS = Map.of(
             "outTradeNo",
             "Order number",
@@ -25,7 +31,17 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
             "refundedAmount",
             "Total refunded");
 
-    /** One line. Those for operators contain no free text, which chat tools would read as markup. */
+    /** An order number that no chat tool reads as markup or as a link. */
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} -]*");
+
+    /** As {@link #summary}, for chat tools: without free text that they would read as markup. */
+    String forChat() {
+        return type == WebhookType.WORK_ORDER_OPENED
+                ? workOrder(PLAIN.matcher(subject().value("outTradeNo")).matches())
+                : summary();
+    }
+
+    /** One line. */
     public String summary() {
         String number = value("outTradeNo");
         String sentence = switch (type) {
@@ -38,8 +54,8 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
             case ORDER_CAPTURE_FAILED -> "Capture %s for order %s failed".formatted(value("captureNo"), number);
             case PAYMENT_DISPUTED -> "Dispute for order %s (%s)".formatted(number, value("disputeStatus"));
             case PAYMENT_REVIEWED -> "Fraud review for order %s (%s)".formatted(number, value("reviewStatus"));
-            case WORK_ORDER_OPENED ->
-                "Work order %s (%s) needs attention".formatted(value("workOrderId"), value("kind"));
+            case ORDER_BALANCE_CHANGED -> "The payer's balance of order " + number + " has changed";
+            case WORK_ORDER_OPENED -> workOrder(true);
             case WORK_ORDER_RESOLVED ->
                 "Work order %s was resolved with %s".formatted(value("workOrderId"), value("action"));
             case ORDER_STUCK -> "Order %s is stuck in %s".formatted(value("orderId"), value("state"));
@@ -48,14 +64,55 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
                         .formatted(value("consumer"), value("parkedEventId"), value("topic"));
             case PING -> "Test message from Paysaga";
         };
-        return data.get("amount") == null ? sentence : sentence + ": " + value("amount");
+        return data.get("amount") == null || type == WebhookType.WORK_ORDER_OPENED
+                ? sentence
+                : sentence + ": " + value("amount");
+    }
+
+    /** Leads with the order's number and the amount, as far as they are known. */
+    private String workOrder(boolean withNumber) {
+        String number = withNumber ? subject().value("outTradeNo") : "";
+        String amount = subject().value("amount").isEmpty()
+                ? value("amount")
+                : subject().value("amount");
+        String lead = Stream.of(number.isEmpty() ? "" : "Order " + number, amount)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        String what = WorkOrderKind.of(value("kind")) instanceof WorkOrderKind kind
+                ? kind.meaning()
+                : "A work order needs attention";
+        return lead.isEmpty() ? what : lead + ": " + what;
+    }
+
+    /** Only a debt is worth a line. */
+    private String balance() {
+        return data.get("owedToPayer") instanceof Number owed && owed.longValue() != 0 ? details() : "";
+    }
+
+    private WebhookText subject() {
+        return part("subject");
+    }
+
+    /** A nested object, in the currency of this one unless it has its own. */
+    private WebhookText part(String field) {
+        var fields = new LinkedHashMap<String, @Nullable Object>();
+        fields.put("currency", data.get("currency"));
+        if (data.get(field) instanceof Map<?, ?> nested) {
+            nested.forEach((name, value) -> fields.put(String.valueOf(name), value));
+        }
+        return new WebhookText(type, fields);
     }
 
     /** A labeled line for each field. */
     public String details() {
-        var lines = new StringBuilder();
+        var lines = new StringBuilder(
+                type == WebhookType.WORK_ORDER_OPENED
+                        ? "Open Work orders in the console to decide.\n\nTechnical details\n"
+                        : "");
         for (String field : data.keySet()) {
-            if (!OMITTED.contains(field) && !value(field).isEmpty()) {
+            if (field.equals("payerBalance")) {
+                lines.append(part(field).balance());
+            } else if (!OMITTED.contains(field) && !value(field).isEmpty()) {
                 lines.append(label(field)).append(": ").append(value(field)).append('\n');
             }
         }

@@ -20,6 +20,7 @@ public enum WebhookType {
     ORDER_PROCESSING("order.processing", false),
     ORDER_AUTHORIZED("order.authorized", false),
     ORDER_CAPTURE_FAILED("order.capture_failed", false),
+    ORDER_BALANCE_CHANGED("order.balance_changed", false),
     PAYMENT_DISPUTED("payment.disputed", false),
     PAYMENT_REVIEWED("payment.reviewed", false),
     WORK_ORDER_OPENED("work_order.opened", true),
@@ -62,6 +63,7 @@ public enum WebhookType {
             case OrderProcessing -> ORDER_PROCESSING;
             case OrderAuthorized -> ORDER_AUTHORIZED;
             case OrderCaptureFailed -> ORDER_CAPTURE_FAILED;
+            case OrderBalanceChanged -> ORDER_BALANCE_CHANGED;
             case OrderDisputed -> PAYMENT_DISPUTED;
             case OrderReviewed -> PAYMENT_REVIEWED;
         };

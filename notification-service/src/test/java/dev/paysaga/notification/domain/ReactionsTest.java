@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.events.OrderAuthorized;
+import dev.paysaga.events.OrderBalanceChanged;
 import dev.paysaga.events.OrderCaptureFailed;
 import dev.paysaga.events.OrderClosed;
 import dev.paysaga.events.OrderDisputed;
@@ -12,6 +13,7 @@ import dev.paysaga.events.OrderProcessing;
 import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderReviewed;
+import dev.paysaga.events.PayerBalance;
 import dev.paysaga.notification.domain.Notification.Kind;
 import java.time.Instant;
 import java.util.Arrays;
@@ -33,11 +35,12 @@ class ReactionsTest {
             OrderClosed       |        | {reason=OUT_OF_STOCK}
             OrderRefunded     | R1     | {currency=EUR, amount=300, refundedAmount=700}
             OrderRefundFailed | R1     | {currency=EUR, amount=300, reason=PROVIDER_REFUSED, providerReason=lost_card}
-            OrderProcessing   |        | {currency=EUR, amount=1000}
-            OrderAuthorized   |        | {currency=EUR, amount=1000, captureBefore=1970-01-01T00:00:00.000Z, atRisk=true, reviewStatus=OPEN, metadata={a=b}}
-            OrderCaptureFailed | C1    | {currency=EUR, amount=700, captureNo=C1, reason=declined}
+            OrderProcessing   |        | {currency=EUR, amount=1000, payerBalance={taken=0, returned=0, owedToPayer=0}}
+            OrderAuthorized   |        | {currency=EUR, amount=1000, captureBefore=1970-01-01T00:00:00.000Z, atRisk=true, reviewStatus=OPEN, payerBalance={taken=0, returned=0, owedToPayer=0}, metadata={a=b}}
+            OrderCaptureFailed | C1    | {currency=EUR, amount=700, captureNo=C1, reason=declined, payerBalance={taken=0, returned=0, owedToPayer=0}}
             OrderDisputed     | du/2   | {currency=EUR, amount=700, disputeId=du, disputeStatus=won, withdrawn=0, open=false, atRisk=false}
             OrderReviewed     | prv/2  | {reviewId=prv, reviewStatus=APPROVED, reason=approved, atRisk=false}
+            OrderBalanceChanged | 2    | {currency=EUR, payerBalance={taken=1000, returned=300, owedToPayer=700}}
             """)
     void notification_of(Kind event, String refundNo, String data) {
         Notification notification = decide(event);
@@ -70,6 +73,9 @@ class ReactionsTest {
             case OrderPaid -> Reactions.on(new OrderPaid(ORDER, "m", "T-1", "EUR", 1000L, url, null, true, "OPEN"));
             case OrderClosed -> Reactions.on(new OrderClosed(ORDER, "m", "T-1", "OUT_OF_STOCK", url));
             case OrderRefunded -> Reactions.on(new OrderRefunded(ORDER, "m", "T-1", "R1", "EUR", 300L, 700L, url));
+            case OrderBalanceChanged ->
+                Reactions.on(new OrderBalanceChanged(
+                        ORDER, "m", "T-1", "EUR", new PayerBalance(1000L, 300L, 700L), 2, url, null));
             case OrderProcessing -> Reactions.on(new OrderProcessing(ORDER, "m", "T-1", "EUR", 1000L, url, null));
             case OrderAuthorized ->
                 Reactions.on(new OrderAuthorized(

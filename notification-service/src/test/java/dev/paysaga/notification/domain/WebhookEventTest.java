@@ -10,8 +10,10 @@ import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.SagaStuck;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
+import dev.paysaga.events.WorkOrderSubject;
 import dev.paysaga.notification.domain.WebhookEvent.OrderMoney;
 import java.io.IOException;
 import java.io.InputStream;
@@ -142,12 +144,28 @@ class WebhookEventTest {
                 .hasSizeLessThan(20_000);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            T-1001     | Order T-1001, 3.00 EUR: A card refund failed
+            <!channel> | 3.00 EUR: A card refund failed
+            """)
+    void a_work_order_leads_with_its_order_and_amount(String number, String inChat) {
+        var subject = new WorkOrderSubject(ORDER, number, "EUR", 300L, null);
+        WebhookEvent webhook = toOperators(
+                        new WorkOrderOpened(OTHER, ORDER, "m", "REFUND_OWED", null, null, "why", subject))
+                .orElseThrow();
+
+        assertThat(new WebhookText(webhook.type(), webhook.data()).summary())
+                .startsWith("Order " + number + ", 3.00 EUR: ");
+        assertThat((String) webhook.body().get("text")).startsWith(inChat);
+    }
+
     @Test
     void webhooks_for_operators_and_pings_have_a_sentence_for_chat_tools() {
         var opened = new WorkOrderOpened(OTHER, ORDER, "m", "REFUND_SUSPENDED", "KWD", 650L, "<!channel>");
 
         assertThat(toOperators(opened).orElseThrow().body())
-                .containsEntry("text", "Work order " + OTHER + " (REFUND_SUSPENDED) needs attention: 0.650 KWD");
+                .containsEntry("text", "0.650 KWD: " + WorkOrderKind.REFUND_SUSPENDED.meaning());
         assertThat(WebhookEvent.ping(OTHER, TIME).body()).containsKey("text");
         assertThat(forOperators())
                 .allSatisfy(event -> assertThat(
