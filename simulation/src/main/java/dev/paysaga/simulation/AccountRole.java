@@ -4,7 +4,6 @@ import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.AdjustableAccount;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.AttemptPolicy;
-import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardContext;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
@@ -20,6 +19,7 @@ import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.explorer.Step;
+import dev.paysaga.saga.ImpossibleTransition;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -96,6 +97,12 @@ final class AccountRole extends ServiceRole {
                                     || item.resolution().action().equals("PAY_OUT"))
                             .mapToLong(AccountWorkOrder::suspended)
                             .sum();
+        }
+
+        Optional<AccountWorkOrder> firstOpen(AccountWorkOrder.Kind kind) {
+            return workOrders.values().stream()
+                    .filter(item -> item.isOpen() && item.kind() == kind)
+                    .min(Comparator.comparing(AccountWorkOrder::id));
         }
 
         boolean hasOpenWorkOrder() {
@@ -178,38 +185,34 @@ final class AccountRole extends ServiceRole {
                 : null;
     }
 
-    /** An operator resolves the first open work order of this kind. */
+    /** An operator resolves the first open work order of this kind, unless the service refuses. */
     static @Nullable Step resolve(Object local, Object shared, AccountWorkOrder.Kind kind, String action) {
         var money = (Money) local;
         var bank = (Bank) shared;
-        if (kind == AccountWorkOrder.Kind.CAPTURE_SUSPENDED
-                && action.equals("PAY_OUT")
-                && money.payment().card() instanceof Card card
-                && card.has(Card.Fact.CANCELED)) {
-            return null; // refused: the money is the payer's
+        try {
+            return money.firstOpen(kind)
+                    .map(item -> step(
+                            WorkOrderReactions.resolve(command(item, action), item, money.payment(), bank.accounts()),
+                            money,
+                            bank))
+                    .filter(step -> !step.local().equals(local))
+                    .orElse(null);
+        } catch (ImpossibleTransition refused) {
+            return null;
         }
-        return money.workOrders().values().stream()
-                .filter(item -> item.isOpen() && item.kind() == kind)
-                .min(Comparator.comparing(AccountWorkOrder::id))
-                .map(item -> step(
-                        WorkOrderReactions.resolve(
-                                new ResolveWorkOrder(
-                                        item.id(),
-                                        SampleData.ORDER,
-                                        SampleData.MERCHANT,
-                                        action,
-                                        item.refundNo(),
-                                        item.suspended(),
-                                        "someone",
-                                        null,
-                                        null),
-                                item,
-                                money.payment(),
-                                bank.accounts()),
-                        money,
-                        bank))
-                .filter(step -> !step.local().equals(local))
-                .orElse(null);
+    }
+
+    static ResolveWorkOrder command(AccountWorkOrder item, String action) {
+        return new ResolveWorkOrder(
+                item.id(),
+                SampleData.ORDER,
+                SampleData.MERCHANT,
+                action,
+                item.refundNo(),
+                item.suspended(),
+                "someone",
+                null,
+                null);
     }
 
     /** An operator posts that an account has one cent too much. */
@@ -310,7 +313,7 @@ final class AccountRole extends ServiceRole {
             Money before,
             Bank bank) {
         var items = new HashMap<>(before.workOrders());
-        workOrders.forEach(item -> items.put(item.id(), item));
+        workOrders.forEach(item -> items.put(item.id(), reduced(item)));
         var ledger = new TreeSet<>(before.ledger());
         boolean twice = before.postedTwice();
         long clearing = before.clearing();
@@ -332,6 +335,23 @@ final class AccountRole extends ServiceRole {
                         before.provider()),
                 after,
                 events);
+    }
+
+    /** Drops the texts, which no decision about a payment reads. */
+    private static AccountWorkOrder reduced(AccountWorkOrder item) {
+        return item.kind().isDifference()
+                ? item
+                : new AccountWorkOrder(
+                        item.id(),
+                        item.kind(),
+                        item.orderId(),
+                        item.merchantId(),
+                        item.refundNo(),
+                        item.currency(),
+                        item.suspended(),
+                        "",
+                        item.resolution(),
+                        item.isOpen() ? item.subject() : null);
     }
 
     /** The decision contains the wallet's balance; the other balances follow from the transfer. */

@@ -126,9 +126,11 @@ final class CardInvariants {
         ProviderBooks books = books(saga);
         long kept = books.net()
                 - saga.money().workOrders().values().stream()
-                        .filter(item -> item.kind() == AccountWorkOrder.Kind.REFUND_SUSPENDED)
+                        .filter(item -> item.kind() == AccountWorkOrder.Kind.REFUND_SUSPENDED && item.isOpen())
                         .mapToLong(AccountWorkOrder::suspended)
-                        .sum();
+                        .sum()
+                - books.refunded(RefundStatus.PENDING)
+                - saga.money().provider().pocket().paidElsewhere();
         return books.stage() == Stage.OPEN || books.stage() == Stage.HELD || kept > 0
                 ? "canceled, at the provider " + books.stage()
                 : null;
@@ -145,7 +147,7 @@ final class CardInvariants {
         long open = calls(saga).stream().filter(CardCall::open).count();
         long reported = saga.money().workOrders().values().stream()
                 .filter(item -> item.isOpen() && item.suspended() == 0)
-                .filter(item -> item.kind() != AccountWorkOrder.Kind.REPAID_TWICE)
+                .filter(item -> PayerInvariants.owedToPayer(item) == 0)
                 .count();
         return open == reported || saga.refundIsHeld() || saga.isProcessing()
                 ? null

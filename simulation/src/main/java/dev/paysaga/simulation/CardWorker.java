@@ -10,13 +10,18 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
+import dev.paysaga.account.payment.domain.WorkOrderReactions;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.events.ResolveWorkOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The decisions of account-service's worker. Tests override one to remove a safeguard. The clock stands still, and calls age instead. */
@@ -31,7 +36,7 @@ class CardWorker {
             NOW, RESTORED, CallRules.at(NOW).keyLifetime(), CallRules.at(NOW).refundUnknown());
 
     Decision snapshot(Snapshot shown, Payment payment, PaymentAccounts accounts) {
-        return CardSnapshots.on(shown, payment, accounts, NOW);
+        return CardSnapshots.on(shown, payment, accounts, NOW, Duration.ofDays(11));
     }
 
     Decision review(Payment payment, PaymentAccounts accounts) {
@@ -58,6 +63,20 @@ class CardWorker {
         return CardCalls.on(outcome, callId, payment, accounts);
     }
 
+    LostNumber number(@Nullable LostPage lost) {
+        LostNumber known = lost == null ? LostNumber.FREE : lost.known();
+        return LostNumber.of(known != null, Stream.ofNullable(known).toList());
+    }
+
+    /** In the service, {@code DecisionInquiries} does that. */
+    boolean inquiresBefore(String action, AccountWorkOrder.Kind kind) {
+        return WorkOrderReactions.needsInquiry(action, kind);
+    }
+
+    Decision resolve(ResolveWorkOrder command, AccountWorkOrder workOrder, Payment payment, PaymentAccounts accounts) {
+        return WorkOrderReactions.resolve(command, workOrder, payment, accounts);
+    }
+
     /** Whether a new turn stops earlier ones from committing. In the service, {@code CardQueue} does that. */
     boolean fences() {
         return true;
@@ -70,8 +89,12 @@ class CardWorker {
                 : with(call, NOW, CardCall.State.SUPERSEDED, 0, null);
     }
 
+    static CardCall due(CardCall call) {
+        return call.isPostponed(NOW) ? with(call, NOW, call.state(), 0, null) : call;
+    }
+
     static CardCall aged(CardCall call) {
-        return call.sends() == 0 && call.plannedAt().equals(NOW)
+        return call.sends() == 0 && !call.plannedAt().isBefore(NOW)
                 ? call
                 : with(call, YESTERDAY, call.state(), call.sends(), call.sends() == 0 ? null : YESTERDAY);
     }

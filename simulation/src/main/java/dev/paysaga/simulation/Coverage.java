@@ -9,6 +9,7 @@ import static dev.paysaga.simulation.PaymentWorld.Option.FAILING_REFUNDS;
 import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
 import static dev.paysaga.simulation.PaymentWorld.Option.LATE_PAYER;
 import static dev.paysaga.simulation.PaymentWorld.Option.MANUAL_CAPTURE;
+import static dev.paysaga.simulation.PaymentWorld.Option.PENDING_IN_DASHBOARD;
 import static dev.paysaga.simulation.PaymentWorld.Option.RESTORE;
 import static dev.paysaga.simulation.PaymentWorld.Option.REVIEW;
 import static dev.paysaga.simulation.PaymentWorld.Option.SLOW_HOLD;
@@ -62,6 +63,7 @@ record Coverage(Map<Cell, Set<String>> cells, Set<String> states, Set<String> ev
             CARD.refunds(2).restocked().and(MANUAL_CAPTURE, FAILING_REFUNDS),
             CARD.refunds(1).redelivered(1).and(DASHBOARD_REFUND, FAILING_REFUNDS),
             CARD.providerFaults(1).redelivered(1).and(IN_TIME, MANUAL_CAPTURE),
+            CARD.redelivered(1).and(IN_TIME, PENDING_IN_DASHBOARD, FAILING_REFUNDS),
             CARD.canceled().and(CHECKOUT, DEBIT, SLOW_HOLD),
             CARD.redelivered(1).and(CHECKOUT, DEBIT));
 

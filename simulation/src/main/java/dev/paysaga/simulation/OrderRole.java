@@ -15,11 +15,16 @@ import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.order.domain.Terms;
+import dev.paysaga.order.domain.request.OrderChange;
 import dev.paysaga.order.domain.request.OrderRequest;
+import dev.paysaga.order.domain.request.ProposedChange;
+import dev.paysaga.order.domain.request.RefundRequest;
 import dev.paysaga.order.domain.request.Validation.Invalid;
 import dev.paysaga.order.domain.request.Validation.Valid;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +146,45 @@ final class OrderRole extends ServiceRole {
                 .orElse(null);
     }
 
+    /**
+     * Staff refund the claim, as long as the order shows no money going back.
+     */
+    static @Nullable Step refundInConsole(Object local, BiFunction<RefundTerms, Order, Outcome> request) {
+        return order(local)
+                .filter(order ->
+                        order.balance().returning() == 0 && order.refunds().size() < 2)
+                .map(order -> request.apply(claim("console-" + (order.refunds().size() + 1)), order))
+                .map(OrderRole::accepted)
+                .orElse(null);
+    }
+
+    /** A second person approves a refund of the claim that was proposed when the order had just been paid. */
+    static @Nullable Step approve(Object local, BiPredicate<ProposedChange, Order> isOutdated) {
+        var change = new OrderChange(
+                SampleData.ORDER,
+                SampleData.MERCHANT,
+                null,
+                new RefundRequest("proposed", SampleData.CLAIM, null, null));
+        var proposed = new ProposedChange(change, 0, 0L);
+        return order(local)
+                .filter(order -> !isOutdated.test(proposed, order))
+                .map(change::decide)
+                .map(OrderRole::accepted)
+                .orElse(null);
+    }
+
+    /** The shop's program repeats the refund that a restore has lost. */
+    static @Nullable Step repeatLostRefund(Object local) {
+        return order(local)
+                .map(order -> RefundReactions.request(claim(SampleData.LOST_REFUND), order))
+                .map(OrderRole::accepted)
+                .orElse(null);
+    }
+
+    private static RefundTerms claim(String refundNo) {
+        return new RefundTerms(refundNo, SampleData.CLAIM, null, List.of());
+    }
+
     private static @Nullable Step accepted(Outcome outcome) {
         return outcome instanceof Outcome.Accepted accepted ? step(accepted.decision()) : null;
     }
@@ -158,7 +202,9 @@ final class OrderRole extends ServiceRole {
                         refund.failure(),
                         1,
                         refund.reversed(),
-                        refund.providerReason()))
+                        refund.providerReason(),
+                        refund.reported(),
+                        refund.mostReturned()))
                 .toList();
         return new Order(
                 order.orderId(),
@@ -170,7 +216,8 @@ final class OrderRole extends ServiceRole {
                 1,
                 null,
                 order.card(),
-                order.risk());
+                order.risk(),
+                order.facts());
     }
 
     @SuppressWarnings("unchecked")

@@ -16,6 +16,7 @@ import dev.paysaga.explorer.EventId;
 import dev.paysaga.explorer.Participant;
 import dev.paysaga.explorer.Step;
 import dev.paysaga.order.domain.CardTerms;
+import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.saga.EventIds;
 import java.util.ArrayList;
@@ -73,6 +74,8 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         MANUAL_CAPTURE,
         DASHBOARD_CAPTURE,
         DASHBOARD_REFUND,
+        /** With FAILING_REFUNDS: a refund in the dashboard may be pending at first. */
+        PENDING_IN_DASHBOARD,
         /** Refunds may stay pending, and fail before or after they have succeeded. */
         FAILING_REFUNDS,
         DISPUTE,
@@ -86,6 +89,14 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         PAUSED_WORKER,
         /** Account-service may forget that it has sent its open calls. */
         RESTORE,
+        /** Staff mean to give back one cent, once: in the console, through a proposal, or as the other options allow. */
+        CLAIM,
+        /** After a failure, staff try the same way once more. */
+        SECOND_ATTEMPT,
+        /** A restore of all services has lost a refund of that claim, and the shop repeats it. */
+        LOST_REFUND,
+        /** A restore of all services may have lost a page with the order's number. */
+        LOST_PAGE,
         /** Every callback is lost, and the provider's list of changes is not read. */
         NO_HINTS,
         /** A payment may be processing for a month. */
@@ -186,6 +197,11 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         return options.contains(option);
     }
 
+    /** How often staff try each way of refunding a claim. */
+    int attempts() {
+        return has(Option.SECOND_ATTEMPT) ? 2 : 1;
+    }
+
     public PaymentWorld and(Option first, Option... more) {
         var all = EnumSet.of(first, more);
         all.addAll(options);
@@ -238,6 +254,9 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
             world.eventId(eventId);
         }
         PaymentInvariants.all(units, has(Option.CARD)).forEach(world::invariant);
+        if (has(Option.CARD)) {
+            PayerInvariants.all(has(Option.CLAIM)).forEach(world::invariant);
+        }
         if (has(Option.DEBIT) || has(Option.SLOW_HOLD)) {
             ProcessingInvariants.all(has(Option.CHECKOUT)).forEach(world::invariant);
         }
@@ -329,17 +348,32 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
 
     private void cardCommands(List<Command> commands) {
         commands.addAll(ProviderRole.commands(this, new CardWorker()));
-        commands.add(resolution(AccountWorkOrder.Kind.REFUND_UNKNOWN, "RETURN", Command.UNLIMITED));
-        commands.add(resolution(AccountWorkOrder.Kind.REFUND_SUSPENDED, "RETURN", Command.UNLIMITED));
-        if (!has(Option.DASHBOARD_REFUND) && !has(Option.DISPUTE) && faults.provider() == 0) {
-            // Account refuses PAY_OUT once the payer has got money back in another way.
-            commands.add(resolution(AccountWorkOrder.Kind.REFUND_SUSPENDED, "PAY_OUT", Command.UNLIMITED));
+        if (has(Option.LOST_PAGE)) {
+            commands.addAll(LostPage.commands());
         }
-        if (has(Option.CHECKOUT)) {
-            commands.add(resolution(AccountWorkOrder.Kind.REPAID_TWICE, "WRITE_OFF", 1));
+        if (has(Option.CLAIM)) {
+            commands.add(command(
+                    "staff refund in the console",
+                    OrderRole.NAME,
+                    attempts(),
+                    OUTSIDE,
+                    (local, shared) -> OrderRole.refundInConsole(local, RefundReactions::requestByOperator)));
+            commands.add(command(
+                    "a proposed refund is approved",
+                    OrderRole.NAME,
+                    1,
+                    OUTSIDE,
+                    (local, shared) -> OrderRole.approve(
+                            local,
+                            (proposed, now) -> proposed.isOutdated(now.refunds().size(), now.balance()))));
         }
-        if (has(Option.WRONG_SNAPSHOT) || has(Option.OVERDUE)) {
-            commands.add(resolution(AccountWorkOrder.Kind.PROVIDER_MISMATCH, "RETURN", Command.UNLIMITED));
+        if (has(Option.LOST_REFUND)) {
+            commands.add(command(
+                    "shop repeats the lost refund",
+                    OrderRole.NAME,
+                    1,
+                    OUTSIDE,
+                    (local, shared) -> OrderRole.repeatLostRefund(local)));
         }
         if (has(Option.MANUAL_CAPTURE)) {
             commands.add(command(
@@ -418,6 +452,8 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         if (has(Option.BLOCK_MERCHANT)) {
             commands.add(merchant("blocked", Status.OPEN, Status.BLOCKED));
             commands.add(merchant("reopened", Status.BLOCKED, Status.OPEN));
+        }
+        if (has(Option.BLOCK_MERCHANT) && !has(Option.CARD)) {
             commands.add(resolution(AccountWorkOrder.Kind.CAPTURE_SUSPENDED, "RETRY", 1));
             commands.add(resolution(AccountWorkOrder.Kind.CAPTURE_SUSPENDED, "PAY_OUT", 1));
         }

@@ -9,8 +9,8 @@ import static dev.paysaga.simulation.PaymentInvariants.eachAtRest;
 import static java.time.Duration.ZERO;
 
 import dev.paysaga.account.domain.provider.ProviderCall;
+import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Payment;
-import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.explorer.Invariant;
 import dev.paysaga.inventory.domain.Reservation;
 import dev.paysaga.order.domain.Deadlines;
@@ -53,11 +53,6 @@ final class ProcessingInvariants {
                                                 .anyMatch(known -> known.withdrawn() > 0)
                                 ? "a refund is sent after the return is known"
                                 : null)),
-                atRest(
-                        "a payer who got back too much has a work order",
-                        eachAtRest(saga -> books(saga).net() < 0 && !had(saga, Kind.REPAID_TWICE)
-                                ? "net " + books(saga).net()
-                                : null)),
                 atRest("a failed payment cancels its order", eachAtRest(ProcessingInvariants::failureCancels)));
     }
 
@@ -89,7 +84,9 @@ final class ProcessingInvariants {
         if (!saga.isProcessing() || saga.isTerminal() || saga.waitsForPerson()) {
             return null;
         }
-        if (CardWorker.LAST_MONTH.equals(saga.payment().requireCard().processingSince())) {
+        Card card = saga.payment().requireCard();
+        // WRITE_OFF is an operator's decision to keep waiting.
+        if (CardWorker.LAST_MONTH.equals(card.processingSince()) && !card.has(Card.Fact.MISMATCH_WRITTEN_OFF)) {
             return "no operator can end it after a month";
         }
         Order order = saga.order().orElseThrow();
@@ -113,9 +110,5 @@ final class ProcessingInvariants {
                 || books(saga).paidLate()
                 || wasAbandoned(saga);
         return saga.status() == OrderStatus.CANCELED && explained ? null : saga.status() + ", declined with " + reason;
-    }
-
-    private static boolean had(Saga saga, Kind kind) {
-        return saga.money().workOrders().values().stream().anyMatch(item -> item.kind() == kind);
     }
 }

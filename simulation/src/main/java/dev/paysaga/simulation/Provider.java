@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param unfinished requests that got a stored 500 and will take effect anyway
  * @param faults how many have happened
  * @param misreported whether the worker has failed a capture although the money was no longer held
+ * @param lost a page with the order's number that a restore has lost; null if there is none
  */
 record Provider(
         ProviderBooks books,
@@ -27,7 +28,14 @@ record Provider(
         List<ProviderCall> delayed,
         List<ProviderCall> unfinished,
         int faults,
-        boolean misreported) {
+        boolean misreported,
+        Pocket pocket,
+        @Nullable LostPage lost) {
 
-    static final Provider NEW = new Provider(ProviderBooks.NEW, Map.of(), null, null, List.of(), List.of(), 0, false);
+    static final Provider NEW =
+            new Provider(ProviderBooks.NEW, Map.of(), null, null, List.of(), List.of(), 0, false, Pocket.EMPTY, null);
+
+    Provider with(LostPage next) {
+        return new Provider(books, responses, sending, paused, delayed, unfinished, faults, misreported, pocket, next);
+    }
 }

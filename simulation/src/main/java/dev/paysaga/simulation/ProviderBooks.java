@@ -90,7 +90,7 @@ record ProviderBooks(
             case ProviderCall.Capture capture -> capture(capture.amount(), call.id());
             case ProviderCall.Close close -> move(Stage.OPEN, Stage.PAGE_CLOSED);
             case ProviderCall.VoidHold release -> move(Stage.HELD, Stage.RELEASED);
-            case ProviderCall.Refund refund -> refund(refund.amount(), call.id(), ofRefund);
+            case ProviderCall.Refund refund -> refund(refund.amount(), call.id(), refund.refundNo(), ofRefund);
         };
     }
 
@@ -103,9 +103,9 @@ record ProviderBooks(
     }
 
     @Nullable
-    ProviderBooks refund(long amount, @Nullable UUID key, RefundStatus status) {
+    ProviderBooks refund(long amount, @Nullable UUID key, @Nullable String refundNo, RefundStatus status) {
         var all = new ArrayList<>(refunds);
-        all.add(new Refund("re_" + refunds.size(), key, amount, status, null, null, null));
+        all.add(new Refund("re_" + refunds.size(), key, amount, status, null, null, null, null, refundNo));
         long left = method == Method.DEBIT ? captured - refunded(RefundStatus.SUCCEEDED) : net();
         return method == Method.NO_REFUNDS || amount > left - refunded(RefundStatus.PENDING)
                 ? null
@@ -118,7 +118,9 @@ record ProviderBooks(
         for (Refund old : refunds) {
             if (old.status() == from) {
                 var all = new ArrayList<>(refunds);
-                all.set(all.indexOf(old), new Refund(old.id(), old.callId(), old.amount(), to, null, null, null));
+                all.set(
+                        all.indexOf(old),
+                        new Refund(old.id(), old.callId(), old.amount(), to, null, null, null, null, old.refundNo()));
                 return with(all, disputed);
             }
         }
@@ -167,6 +169,16 @@ record ProviderBooks(
     /** What the payer has paid and not got back. */
     long net() {
         return captured - refunded(RefundStatus.SUCCEEDED) - (disputed.size() == 1 ? captured : 0);
+    }
+
+    /** What has gone back to the payer, or is on its way. */
+    long returning() {
+        return captured - net() + refunded(RefundStatus.PENDING);
+    }
+
+    /** Whether the payer's money is held, being collected or taken. */
+    boolean hasMoney() {
+        return stage == Stage.HELD || stage == Stage.PROCESSING || stage == Stage.CAPTURED;
     }
 
     Snapshot snapshot(long total) {

@@ -11,9 +11,14 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.CaptureFailed;
+import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.explorer.Step;
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.ImpossibleTransition;
 import dev.paysaga.simulation.AccountRole.Bank;
 import dev.paysaga.simulation.AccountRole.Money;
 import java.util.ArrayList;
@@ -55,6 +60,7 @@ final class ProviderMove {
     }
 
     private final CardWorker worker;
+    private final boolean oneClaim;
     private final Money before;
     private final List<Object> events = new ArrayList<>();
     private final Map<UUID, Outcome> responses;
@@ -63,16 +69,20 @@ final class ProviderMove {
     private Money money;
     private Bank bank;
     private ProviderBooks books;
+    private Pocket pocket;
     private @Nullable ProviderCall sending;
     private @Nullable Snapshot paused;
 
-    ProviderMove(CardWorker worker, Money money, Bank bank) {
+    /** @param oneClaim whether all refunds are meant for one {@link SampleData#CLAIM} */
+    ProviderMove(CardWorker worker, boolean oneClaim, Money money, Bank bank) {
+        this.oneClaim = oneClaim;
         this.worker = worker;
         this.before = money;
         this.money = money;
         this.bank = bank;
         Provider provider = money.provider();
         books = provider.books();
+        pocket = provider.pocket();
         sending = provider.sending();
         paused = provider.paused();
         responses = new HashMap<>(provider.responses());
@@ -97,13 +107,94 @@ final class ProviderMove {
         if (CardCalls.needsSnapshot(money.payment())) {
             commit(worker.snapshot(shown, money.payment(), bank.accounts()));
         }
+        LostNumber number = worker.number(before.provider().lost());
+        commit(CardCalls.on(number, money.payment(), bank.accounts()));
         commit(worker.review(money.payment(), bank.accounts()));
-        List<CardCall> calls = worker.sendable(money.payment(), bank.accounts());
+        List<CardCall> calls = worker.sendable(money.payment(), bank.accounts()).stream()
+                .filter(call -> !number.delays(call))
+                .toList();
         if (callIndex < calls.size()) {
             commit(worker.sending(calls.get(callIndex), money.payment(), bank.accounts()));
             sending = worker.request(calls.get(callIndex), money.payment());
         }
+        if (sending instanceof ProviderCall.Refund refund
+                && books.refunds().stream().noneMatch(made -> refund.id().equals(made.callId()))) {
+            pocket = pocket.checked("Paysaga sends", refund.amount(), books, mostReturned());
+        }
         return callIndex == 0 || sending != null;
+    }
+
+    /** An operator decides about the first open work order of this kind, as it was shown before any inquiry. */
+    boolean decide(Kind kind, String action) {
+        AccountWorkOrder shown = money.firstOpen(kind).orElse(null);
+        boolean inquires = worker.inquiresBefore(action, kind) && CardCalls.needsSnapshot(money.payment());
+        // While its order waits, an accepted mismatch opens again with a new number, which would make the states
+        // endless.
+        boolean again = kind == Kind.PROVIDER_MISMATCH && action.equals("WRITE_OFF") && card().mismatches() > 1;
+        if (shown == null || again || inquires && sending != null) {
+            return false;
+        }
+        if (inquires) {
+            paused = null;
+            commit(worker.snapshot(books.snapshot(SampleData.PRICE), money.payment(), bank.accounts()));
+        }
+        if (isOpen(shown)) {
+            try {
+                commit(worker.resolve(AccountRole.command(shown, action), shown, money.payment(), bank.accounts()));
+            } catch (ImpossibleTransition refused) {
+                return true;
+            }
+            pocket = isOpen(shown) ? pocket : afterDecision(shown, action);
+        }
+        events.removeIf(event -> event instanceof WorkOrderOpened && money.equals(before));
+        return true;
+    }
+
+    private Pocket afterDecision(AccountWorkOrder shown, String action) {
+        long owed = PayerInvariants.owedToPayer(shown);
+        if (action.equals("PAY_OUT") && shown.kind() == Kind.CAPTURE_SUSPENDED) {
+            return pocket.checked("the merchant is paid", shown.suspended(), books, books.captured());
+        }
+        if (action.equals("PAY_OUT")) {
+            return pocket.checked("the payer is paid", owed, books, mostReturned())
+                    .paid(owed);
+        }
+        return action.equals("WRITE_OFF") && owed != 0 ? pocket.writtenOff(owed) : pocket;
+    }
+
+    private boolean isOpen(AccountWorkOrder item) {
+        return money.workOrders().getOrDefault(item.id(), item).isOpen();
+    }
+
+    private long mostReturned() {
+        return oneClaim ? SampleData.CLAIM : books.captured();
+    }
+
+    /** Staff see the provider's books. For a claim, they refund only if those show no money going back and none is about to. */
+    boolean refundInDashboard(RefundStatus status, int attempts) {
+        long made = books.refunds().stream()
+                .filter(refund -> refund.callId() == null)
+                .count();
+        boolean wanted = oneClaim
+                ? made < attempts
+                        && books.returning() + pocket.paidElsewhere() == 0
+                        && sending == null
+                        && delayed.isEmpty()
+                        && unfinished.isEmpty()
+                : made == 0;
+        return wanted && changeBooks(now -> now.refund(1, null, null, status));
+    }
+
+    /** The lost database has refunded the claim. Until then no refund is sent, because the restore has not happened yet. */
+    boolean loseRefund() {
+        UUID key = EventIds.derive(SampleData.ORDER, "account", "Call/REFUND/" + SampleData.LOST_REFUND, 0);
+        return books.refunds().isEmpty()
+                && changeBooks(
+                        now -> now.refund(SampleData.CLAIM, key, SampleData.LOST_REFUND, RefundStatus.SUCCEEDED));
+    }
+
+    boolean awaitsLostRefund() {
+        return card().captured() > 0 && books.refunds().isEmpty();
     }
 
     /** The clock stands still, so the inquiry that first shows the payment as processing is dated back. */
@@ -253,7 +344,9 @@ final class ProviderMove {
                         List.copyOf(delayed),
                         List.copyOf(unfinished),
                         faults,
-                        misreported));
+                        misreported,
+                        pocket,
+                        before.provider().lost()));
         return after.equals(before) && events.isEmpty() ? null : new Step(after, bank, events);
     }
 

@@ -7,6 +7,8 @@ import static dev.paysaga.explorer.Command.Origin.OUTSIDE;
 import static dev.paysaga.explorer.Command.Origin.SYSTEM;
 
 import dev.paysaga.account.domain.provider.Snapshot.ReviewStatus;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.explorer.Command;
 import dev.paysaga.simulation.AccountRole.Bank;
 import dev.paysaga.simulation.AccountRole.Money;
@@ -14,6 +16,7 @@ import dev.paysaga.simulation.PaymentWorld.Option;
 import dev.paysaga.simulation.ProviderBooks.Method;
 import dev.paysaga.simulation.ProviderBooks.Stage;
 import dev.paysaga.simulation.ProviderMove.Delivery;
+import dev.paysaga.wire.Operations.Decision.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -40,6 +43,7 @@ final class ProviderRole {
         role.calls();
         role.changes();
         role.otherMethods();
+        role.operator();
         if (world.faults().provider() > 0) {
             role.faults();
         }
@@ -48,11 +52,30 @@ final class ProviderRole {
 
     private void calls() {
         boolean hints = !world.has(Option.NO_HINTS);
-        add("worker takes a turn", SYSTEM, 0, move -> move.takeTurn(0, hints));
+        boolean lost = world.has(Option.LOST_REFUND);
+        add("worker takes a turn", SYSTEM, 0, move -> !(lost && move.awaitsLostRefund()) && move.takeTurn(0, hints));
+        if (lost) {
+            add("a restore loses a refund", SYSTEM, 0, ProviderMove::loseRefund);
+        }
         if (world.refunds() > 1) {
             add("worker takes a turn with its second call", SYSTEM, 0, move -> move.takeTurn(1, hints));
         }
         add("provider responds", SYSTEM, 0, move -> move.send(Delivery.NORMAL));
+    }
+
+    /** Takes any action that a work order's kind offers, at any time. */
+    private void operator() {
+        for (Kind kind : Kind.values()) {
+            if (!kind.isDifference()) {
+                for (Action action : WorkOrderKind.valueOf(kind.name()).actions()) {
+                    add(
+                            "operator resolves " + kind + " with " + action,
+                            OUTSIDE,
+                            0,
+                            move -> move.decide(kind, action.name()));
+                }
+            }
+        }
     }
 
     private void faults() {
@@ -101,11 +124,14 @@ final class ProviderRole {
             change("dashboard captures all", books -> books.capture(SampleData.PRICE, null));
         }
         if (world.has(Option.DASHBOARD_REFUND)) {
-            change(
-                    "dashboard refunds 1",
-                    books -> books.refunds().stream().anyMatch(refund -> refund.callId() == null)
-                            ? null
-                            : books.refund(1, null, SUCCEEDED));
+            add("dashboard refunds 1", OUTSIDE, 0, move -> move.refundInDashboard(SUCCEEDED, world.attempts()));
+        }
+        if (world.has(Option.PENDING_IN_DASHBOARD)) {
+            add(
+                    "dashboard begins a refund of 1",
+                    OUTSIDE,
+                    0,
+                    move -> move.refundInDashboard(PENDING, world.attempts()));
         }
         if (world.has(Option.FAILING_REFUNDS)) {
             add("provider leaves the refund pending", OUTSIDE, 0, move -> move.send(Delivery.REFUND_PENDING));
@@ -134,6 +160,7 @@ final class ProviderRole {
         method(Option.DEBIT, Method.DEBIT, "submits a debit");
         method(Option.SLOW_HOLD, Method.SLOW_HOLD, "starts a verification");
         if (world.has(Option.DEBIT) || world.has(Option.SLOW_HOLD)) {
+            add("the refund's delay passes", SYSTEM, 0, move -> move.changeCalls(CardWorker::due));
             change("the processing payment succeeds", ProviderBooks::succeed);
             change("the processing payment fails", books -> books.move(Stage.PROCESSING, Stage.FAILED));
         }
@@ -166,7 +193,7 @@ final class ProviderRole {
             if (money.payment().card() == null || used > world.faults().provider()) {
                 return null;
             }
-            var move = new ProviderMove(worker, money, (Bank) shared);
+            var move = new ProviderMove(worker, world.has(Option.CLAIM), money, (Bank) shared);
             return action.test(move) ? move.step(used) : null;
         }));
     }

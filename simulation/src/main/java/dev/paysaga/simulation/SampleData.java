@@ -31,6 +31,11 @@ final class SampleData {
     /** Two cents: the smallest amount that allows a partial refund. */
     static final long PRICE = 2;
 
+    /** What the shop means to give back, once, in the worlds with a claim. */
+    static final long CLAIM = 1;
+
+    static final String LOST_REFUND = "lost";
+
     static final Terms ONE_TEA =
             new Terms(MERCHANT, "1", PAYER, EUR, PRICE, List.of(new OrderLine(TEA, 1L, PRICE)), null);
 

@@ -193,6 +193,9 @@ final class CardMutations {
                 c.review(),
                 c.mismatches(),
                 c.processingSince(),
+                c.promises(),
+                c.published(),
+                c.debt(),
                 c.calls()));
     }
 }

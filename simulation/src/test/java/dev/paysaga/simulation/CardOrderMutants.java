@@ -84,7 +84,8 @@ final class CardOrderMutants {
                                     1,
                                     null,
                                     card,
-                                    order.risk()),
+                                    order.risk(),
+                                    order.facts()),
                             new CaptureRequested(
                                     ORDER,
                                     MERCHANT,
@@ -253,7 +254,8 @@ final class CardOrderMutants {
                         1,
                         null,
                         order.card(),
-                        order.risk()),
+                        order.risk(),
+                        order.facts()),
                 new RefundRequested(ORDER, MERCHANT, terms.refundNo(), EUR, 1L, null, terms.restock()));
     }
 

@@ -219,6 +219,8 @@ class EveryInterleavingTest {
         worker takes a turn
         operator resolves REFUND_UNKNOWN with RETURN
         worker takes a turn
+        order <- PaymentBalanceChanged
+        order <- PaymentBalanceChanged
         order <- PaymentVoided
         """.lines().forEach(replay::mustPlay);
         replay.mustHold();

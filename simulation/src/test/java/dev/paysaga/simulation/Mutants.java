@@ -70,7 +70,12 @@ final class Mutants {
     private Mutants() {}
 
     static List<Mutant> all() {
-        return Stream.of(ofWallets(), CardOrderMutants.all(), CardPaymentMutants.all(), CheckoutMutants.all())
+        return Stream.of(
+                        ofWallets(),
+                        CardOrderMutants.all(),
+                        CardPaymentMutants.all(),
+                        CheckoutMutants.all(),
+                        PayerMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -47,6 +47,8 @@ final class ReactionTable {
             "PaymentDisputed",
             "PaymentReviewed",
             "RefundReported",
+            "PaymentBalanceChanged",
+            "OrderBalanceChanged",
             "OrderAuthorized",
             "OrderCaptureFailed",
             "OrderDisputed",

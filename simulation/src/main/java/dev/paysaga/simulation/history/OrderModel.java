@@ -3,6 +3,7 @@ package dev.paysaga.simulation.history;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.OpenWorkOrder;
 import dev.paysaga.order.domain.Order;
@@ -72,7 +73,8 @@ final class OrderModel implements Model<Optional<Order>> {
 
     private static Decision reaction(Order now, Published event) {
         return event.event() instanceof ResolveWorkOrder command
-                ? WorkOrderReactions.resolve(command, new OpenWorkOrder(now.orderId(), false, false), now)
+                ? WorkOrderReactions.resolve(
+                        command, new OpenWorkOrder(now.orderId(), WorkOrderKind.SAGA_STUCK.name(), false), now)
                 : Reactions.on(event.event(), now);
     }
 
@@ -93,7 +95,10 @@ final class OrderModel implements Model<Optional<Order>> {
             if (answer.event() instanceof RefundRequested e
                     && cause.equals(EventIds.derive(id, "order", "RefundOrder/" + e.getRefundNo(), 0))) {
                 var terms = new RefundTerms(e.getRefundNo(), e.getAmount(), e.getReason(), e.getRestock());
-                return RefundReactions.request(terms, now) instanceof Accepted accepted ? accepted.decision() : null;
+                Long known = e.getMostReturned() == null ? null : Long.valueOf(e.getMostReturned() - e.getAmount());
+                return RefundReactions.request(terms, known, now) instanceof Accepted accepted
+                        ? accepted.decision()
+                        : null;
             }
         }
         return null;
