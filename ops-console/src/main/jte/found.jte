@@ -8,6 +8,9 @@
 @template.layout(frame = frame, title = page.exact() ? "Orders found" : shown > 0 ? "No exact match" : page.missing().isEmpty() ? "Nothing found" : "The search is incomplete", content = @`
 <p class="lead">You searched for <code class="key">${page.text()}</code>.</p>
 @template.part.missing(missing = page.missing())
+@for(var lost : page.lost())
+<div class="note warn"><p>${lost.summary()} <a href="${frame.root()}/work-orders/account/${lost.id().toString()}">Open the work order</a></p></div>
+@endfor
 @if(shown > 0)
 @template.part.orders(frame = frame, orders = page.orders().subList(0, shown), caption = !page.exact() ? "Orders with a similar number or id (up to 50)" : shown < page.orders().size() ? "The newest " + shown + " orders; there are more" : Text.count(shown, "order") + ", newest first")
 @endif

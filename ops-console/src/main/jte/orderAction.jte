@@ -15,6 +15,7 @@
 <div><dt>State</dt><dd>${Text.words(page.state())}</dd></div>
 <div><dt>Amount</dt><dd>${order.format(order.charged())}</dd></div>
 @if(action == OrderAction.REFUND && page.isPossible())<div><dt>Refundable</dt><dd>${order.format(order.refundable())}</dd></div>@endif
+@if(action == OrderAction.REFUND && order.balance().returning() > 0)<div><dt>Already returned or pending</dt><dd>${order.format(order.balance().returning())}</dd></div>@endif
 <div><dt>Merchant</dt><dd>${order.merchant()}</dd></div>
 <div><dt>Paid with</dt><dd>${order.payer()}</dd></div>
 </dl>
@@ -28,6 +29,7 @@
 <form id="order-action" class="card" method="post" action="${frame.root()}/orders/${page.id().toString()}/${action.path()}">
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
+<input type="hidden" name="returning" value="${order.balance().returning()}">
 <input type="hidden" name="number" value="${order.numbers(action).next()}">
 @if(action == OrderAction.CANCEL)
 <p>Releases the reserved stock and any held funds, and notifies the merchant. This cannot be undone.</p>
@@ -35,6 +37,7 @@
 @elseif(action == OrderAction.CAPTURE)
 <p>Charges <strong>${order.format(order.charged())}</strong> to ${order.payer()} and credits ${order.payee()}. After that, the order can only be refunded.</p>
 @else
+@if(page.debitWarning() != null)<div class="note warn" id="debit-warning"><p>${page.debitWarning()}</p></div>@endif
 <p>Returns money to the payer and notifies the merchant.</p>
 <p><label>Amount <input name="amount" required autocomplete="off" inputmode="decimal" value="${page.amount()}"></label></p>
 !{var products = order.restockable();}

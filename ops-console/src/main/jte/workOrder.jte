@@ -7,26 +7,41 @@
 !{var order = page.order();}
 !{String money = order.money();}
 !{boolean aboutLine = order.kind().equals("LINE_SUSPENDED");}
-!{String subject = (aboutLine ? "/finance/lines/" : "/find?q=") + order.subject();}
+!{String subject = (aboutLine ? "/finance/lines/" : "/find?q=") + order.about();}
+!{var text = page.text();}
 @template.layout(frame = frame, title = Text.words(order.kind()), content = @`
 @template.part.outcome(frame = frame, action = page.history().done())
 @if(page.problem() != null)
 <div class="note bad" role="alert"><p>${page.problem()}</p></div>
 @endif
-<p class="lead">${order.detail()}</p>
+<p class="lead" id="what"><strong>${text.what()}</strong></p>
+@if(order.isOpen() && !order.awaitsApproval() || order.isOpen() && order.isRequest())
+<div class="note plain" id="advice"><p><strong>What to do.</strong> ${text.advice()}</p></div>
+@endif
 <dl class="facts">
+@if(page.number() != null)<div><dt>Order</dt><dd>@if(order.kind().equals("PAYMENT_LOST"))${page.number()}@else<a href="${frame.root()}/orders/${String.valueOf(order.about())}">${page.number()}</a>@endif</dd></div>@endif
+@if(order.stake() != null)<div><dt>Amount</dt><dd>${order.stake()}</dd></div>@endif
 <div><dt>Status</dt><dd><span class="state ${order.isOpen() ? "warn" : "good"}">${Text.words(order.status())}</span></dd></div>
-@if(money != null)<div><dt>Money in suspense</dt><dd>${money}</dd></div>@endif
 @if(order.merchantId() != null)<div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>@endif
-@if(order.refundNo() != null)<div><dt>Refund</dt><dd>${order.refundNo()}</dd></div>@endif
-@if(order.subject() != null)<div><dt>Subject</dt><dd>@template.part.id(frame = frame, id = order.subject(), address = subject)</dd></div>@endif
-<div><dt>Service</dt><dd>${page.service()}</dd></div>
 <div><dt>Opened</dt><dd>@template.part.time(at = order.openedAt())</dd></div>
 @if(!order.isOpen())
 <div><dt>Resolution</dt><dd>${Text.words(order.action())} by ${order.actor()}, @template.part.time(at = order.resolvedAt())</dd></div>
 @if(order.note() != null)<div><dt>Note</dt><dd>${order.note()}</dd></div>@endif
 @endif
 </dl>
+<details id="technical" open="${text.needsDetail()}">
+<summary>Technical details</summary>
+<p>${order.detail()}</p>
+<dl class="facts">
+@if(money != null)<div><dt>Money in suspense</dt><dd>${money}</dd></div>@endif
+@if(order.refundNo() != null)<div><dt>Refund</dt><dd>${order.refundNo()}</dd></div>@endif
+@if(order.about() != null)<div><dt>Subject</dt><dd>@template.part.id(frame = frame, id = order.about(), address = subject)</dd></div>@endif
+<div><dt>Service</dt><dd>${page.service()}</dd></div>
+@for(var option : page.options())
+<div><dt>${option.action()}</dt><dd>${option.label()}</dd></div>
+@endfor
+</dl>
+</details>
 @if(page.line().stored())<div hx-get="${frame.root()}${subject}" hx-trigger="load" hx-select="#line"></div>@endif
 @if(!page.requests().isEmpty())@template.part.actions(frame = frame, actions = page.requests(), caption = "The proposer's requests for this order")@endif
 @template.part.proposal(frame = frame, service = page.service(), order = order)
@@ -47,8 +62,8 @@
 !{var form = page.form(option);}
 <form class="card" method="post" action="${frame.root()}/work-orders/${page.service()}/${order.id().toString()}${option.movesMoney() ? "/review" : ""}">
 <h3>${option.label()}</h3>
-<p>${option.effect()}</p>
-@if(order.detail().contains(option.action()))<p class="more">The text above calls this ${option.action()}.</p>@endif
+@if(option.action().equals(text.recommended()))<p><span class="state good">Recommended</span></p>@endif
+<p>${option.effect(order.stake())}</p>
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
 <input type="hidden" name="action" value="${option.action()}">
@@ -64,7 +79,7 @@
 @if(option.input().confirmsAmount() && money != null)
 <p><label>Type <strong>${money}</strong> to confirm <input name="amount" required autocomplete="off" value="${form.amount()}"></label></p>
 @endif
-<p><button>${option.movesMoney() ? "Review transfer" : option.label()}</button></p>
+<p><button class="${option.action().equals(text.recommended()) ? "" : "quiet"}">${option.label()}${option.movesMoney() ? "…" : ""}</button></p>
 </form>
 @endif
 @endfor

@@ -1,7 +1,6 @@
 @import dev.paysaga.console.page.Frame
 @import dev.paysaga.console.page.Text
 @import dev.paysaga.console.workorder.WorkOrderPages.ListContent
-@import dev.paysaga.events.Amounts
 @param Frame frame
 @param ListContent page
 @template.layout(frame = frame, title = "Work orders", content = @`
@@ -35,7 +34,7 @@
 <td>@if(row.item().isOpen())<input type="checkbox" name="row" value="${row.service()}:${row.item().id().toString()}" form="several" aria-label="Select ${Text.words(row.item().kind())}">@endif</td>
 <td data-label="Opened">@template.part.time(at = row.item().openedAt())</td>
 <td><a class="open" href="${frame.root()}/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a><div class="more">${row.item().summary()}</div></td>
-<td data-label="Amount" class="number">@if(row.item().amount() != null && row.item().currency() != null)${Amounts.format(row.item().amount(), row.item().currency())}@endif</td>
+<td data-label="Amount" class="number">${row.item().stake()}</td>
 <td data-label="Merchant">${row.item().merchantId()}</td>
 <td data-label="Service">${row.service()}</td>
 <td data-label="Status"><span class="state ${row.item().isOpen() ? "warn" : "good"}">${row.item().awaitsApproval() ? "Awaiting approval" : Text.words(row.item().status())}</span></td>

@@ -63,14 +63,16 @@
 <div class="summary card">
 <dl class="facts">
 @if(order != null)
-<%-- Only the ledger has a payment that arrived after the cancellation, and its refund. --%>
-!{boolean captured = order.paymentCaptured() || order.capturedAmount() != null;}
-!{long refunded = order.reason() == null ? order.refundedAmount() : page.statement().transferred("REFUND");}
+!{var balance = item.balance();}
 !{String payer = !item.isCard() ? order.payerAccountId() : page.payer() == null ? null : page.payer().email();}
 <div><dt>State</dt><dd>${state}</dd></div>
 <div><dt>Total</dt><dd>${item.format(order.amount())}</dd></div>
-<div><dt>Paid</dt><dd>${item.format(captured ? item.charged() : page.statement().transferred("CHARGE"))}</dd></div>
-@if(refunded > 0)<div><dt>Refunded</dt><dd>${item.format(refunded)}</dd></div>@endif
+<div><dt>Paid</dt><dd>${item.format(balance.taken())}</dd></div>
+@if(balance.refunded() > 0)<div><dt>Refunded</dt><dd>${item.format(balance.refunded())}</dd></div>@endif
+@if(balance.pending() > 0)<div><dt>Refund pending</dt><dd>${item.format(balance.pending())}</dd></div>@endif
+@if(balance.chargedBack() > 0)<div><dt>Charged back</dt><dd>${item.format(balance.chargedBack())}</dd></div>@endif
+@if(balance.paidElsewhere() > 0)<div><dt>Repaid elsewhere</dt><dd>${item.format(balance.paidElsewhere())}</dd></div>@endif
+@if(balance.unsettled() != 0)<div><dt>${balance.unsettled() > 0 ? "Owed to the payer" : "The payer owes"}</dt><dd><strong>${item.format(Math.abs(balance.unsettled()))}</strong></dd></div>@endif
 @if(payer != null)<div><dt>Payer</dt><dd>${payer}</dd></div>@endif
 <div><dt>Method</dt><dd>${page.payer() != null && !page.payer().paidWith().isEmpty() ? page.payer().paidWith() : !item.isCard() ? "Wallet" : order.payment().isCheckout() ? "Checkout, any method" : "Card"}@if(item.isCard() && "MANUAL".equals(order.payment().capture()))<div class="more">Manual capture</div>@endif</dd></div>
 <div><dt>Placed</dt><dd>@template.part.time(at = order.createdAt())</dd></div>
@@ -135,7 +137,7 @@
 <h2>Work orders</h2>
 <ul>
 @for(var row : page.workOrders())
-<li><a href="${frame.root()}/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a> <span class="state ${row.item().isOpen() ? "warn" : "good"}">${Text.words(row.item().status())}</span> <span class="more">${row.item().detail()}</span></li>
+<li><a href="${frame.root()}/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a> <span class="state ${row.item().isOpen() ? "warn" : "good"}">${Text.words(row.item().status())}</span> <span class="more">${row.item().summary()}</span></li>
 @endfor
 </ul>
 @endif

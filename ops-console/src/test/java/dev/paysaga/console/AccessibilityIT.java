@@ -37,7 +37,7 @@ class AccessibilityIT extends PagesInBrowser {
                 "/find?q=1000",
                 "/sign-in"
             })
-    void a_page_has_no_finding_in_light_and_dark_whether_it_is_empty_or_full(String page) {
+    void a_page_has_no_finding_whether_it_is_empty_or_full(String page) {
         List<String> findings = new ArrayList<>(check(page, "empty"));
         fill();
         findings.addAll(check(page, "full"));
@@ -53,7 +53,7 @@ class AccessibilityIT extends PagesInBrowser {
                 "/parked-events/console/EVENT",
                 "/parked-events/console/UNREADABLE"
             })
-    void a_page_about_one_thing_has_no_finding_in_light_and_dark(String page) {
+    void a_page_about_one_thing_has_no_finding(String page) {
         Shown shown = fill();
 
         assertThat(check(
@@ -66,7 +66,7 @@ class AccessibilityIT extends PagesInBrowser {
     }
 
     @Test
-    void the_confirmation_of_a_transfer_has_no_finding_in_light_and_dark() {
+    void the_confirmation_of_a_transfer_has_no_finding() {
         UUID workOrder = fill().workOrder();
         Runnable review = () -> {
             browser.driver().get(address("/work-orders/console/" + workOrder));
@@ -80,7 +80,7 @@ class AccessibilityIT extends PagesInBrowser {
     }
 
     @Test
-    void the_api_keys_with_a_new_one_have_no_finding_in_light_and_dark() {
+    void the_api_keys_with_a_new_one_have_no_finding() {
         Runnable create = () -> {
             browser.driver().get(address("/api-keys"));
             await("#new-key input[value='orders:write']").click();

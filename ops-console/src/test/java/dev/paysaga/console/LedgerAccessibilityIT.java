@@ -71,7 +71,7 @@ class LedgerAccessibilityIT extends LedgerServer {
                 "/webhooks/" + StubWebhooks.FIRST,
                 "/webhooks/several?row=notification:" + StubWebhooks.FIRST
             })
-    void a_page_has_no_finding_in_light_and_dark(String page) {
+    void a_page_has_no_finding(String page) {
         assertThat(new AccessibilityCheck(browser).findings(address(page), page))
                 .isEmpty();
     }
@@ -94,7 +94,7 @@ class LedgerAccessibilityIT extends LedgerServer {
     }
 
     @Test
-    void a_canceled_order_and_the_list_of_a_payer_have_no_finding_in_light_and_dark() {
+    void a_canceled_order_and_the_list_of_a_payer_have_no_finding() {
         String payer = "\"email\": \"pat@example.com\", \"payerAccountId\": \"\", \"capturedAmount\": 1400, ";
         StubOrders.add("INV-2024-0001", payer + "\"atRisk\": true, \"disputed\": true");
         StubOrders.add("INV-2024-0002", payer + "\"status\": \"PARTIALLY_REFUNDED\", \"refundedAmount\": 150");

@@ -41,7 +41,8 @@ public final class ConsumerGroups {
                             "RefundCompleted",
                             "RefundFailed",
                             "RefundSuspended",
-                            "RefundReported")),
+                            "RefundReported",
+                            "PaymentBalanceChanged")),
             "inventory.forward",
             Map.of("order.events", Set.of("OrderPlaced", "OrderConfirmed")),
             "inventory.compensation",
@@ -68,7 +69,8 @@ public final class ConsumerGroups {
                             "OrderAuthorized",
                             "OrderCaptureFailed",
                             "OrderDisputed",
-                            "OrderReviewed"),
+                            "OrderReviewed",
+                            "OrderBalanceChanged"),
                     "ops.events",
                     Set.of("WorkOrderOpened", "WorkOrderResolved", "SagaStuck", "EventParked")));
 

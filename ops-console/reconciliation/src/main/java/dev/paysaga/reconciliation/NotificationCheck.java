@@ -77,7 +77,7 @@ record NotificationCheck(Order order, CardPayment payment, List<Refund> refunds,
             case "OrderProcessing" -> card.checkout();
             case "OrderAuthorized" -> card.manual();
             case "OrderCaptureFailed" -> card.manual() && card.captures().getOrDefault(about, false);
-            case "OrderReviewed" -> true;
+            case "OrderReviewed", "OrderBalanceChanged" -> true;
             default -> false;
         };
     }

@@ -63,7 +63,11 @@ record ProviderCheck(Order order, CardPayment payment, List<Transfer> transfers,
                     format(payment.total()) + " is " + payment.status() + " at the provider",
                     payment.total());
         }
-        long kept = payment.owed() - sum(SUSPEND);
+        long released = transfers.stream()
+                .filter(transfer -> transfer.kind() == TransferKind.RETURN && transfer.refund() != null)
+                .mapToLong(Transfer::amount)
+                .sum();
+        long kept = payment.owed() - sum(SUSPEND) + released;
         if (kept > 0) {
             findings.add("canceled-but-captured", order, format(kept) + " was captured and not refunded", kept);
         }

@@ -87,7 +87,8 @@ record RefundCheck(
         }
         for (Transfer transfer : transfers) {
             if (transfer.refund() != null) {
-                long paid = transfer.kind() == TransferKind.PAY_OUT
+                // A failed card refund that was paid elsewhere stays failed.
+                long paid = transfer.kind() == TransferKind.PAY_OUT && order.card() == null
                         ? transfer.amount()
                         : transfer.net(TransferKind.REFUND, TransferKind.REFUND_REVERSAL);
                 paidBack.merge(transfer.refund(), paid, Math::addExact);

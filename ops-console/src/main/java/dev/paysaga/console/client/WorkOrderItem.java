@@ -2,11 +2,11 @@ package dev.paysaga.console.client;
 
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.wire.Operations.Subject;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +26,12 @@ public record WorkOrderItem(
         @Nullable String actor,
         @Nullable String note,
         @Nullable Instant resolvedAt,
-        @Nullable ProposalItem proposal) {
+        @Nullable ProposalItem proposal,
+        @Nullable Subject subject) {
 
     /** Releases up to 0.2.0 wrote minor units in these phrases. Later ones write decimals, if the currency has any. */
     private static final Pattern MINOR_UNITS =
             Pattern.compile("(?<=Off by | has | lacks )(-?\\d+) ([A-Z]{3})(?=\\. It | too much|, which is)");
-
-    private static final Pattern ORDER_ID =
-            Pattern.compile("\\((\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\) of ");
 
     public WorkOrderItem {
         detail = MINOR_UNITS
@@ -42,22 +40,46 @@ public record WorkOrderItem(
     }
 
     /** The id that the console can look up; null for backups, and for a proposed request that names no order, whose aggregate is only its hash. */
-    public @Nullable UUID subject() {
-        if (kind.equals(WorkOrderKind.BACKUP_FAILING.name())) {
-            return null;
+    public @Nullable UUID about() {
+        if (subject != null && subject.orderId() != null) {
+            return subject.orderId();
         }
-        if (!kind.endsWith("_PROPOSED")) {
-            return aggregateId;
-        }
-        Matcher order = ORDER_ID.matcher(detail);
-        return kind.equals("ORDER_CHANGE_PROPOSED") && order.find() ? UUID.fromString(order.group(1)) : null;
+        return kind.equals(WorkOrderKind.BACKUP_FAILING.name()) || isRequest() ? null : aggregateId;
     }
 
-    /** For lists: the first sentence of the detail, with each id shortened to its last 8 digits, in up to 100 characters. */
+    /** Whether it was opened only for a proposed request. */
+    public boolean isRequest() {
+        return kind.endsWith("_PROPOSED");
+    }
+
+    public @Nullable String orderNumber() {
+        return subject == null ? null : subject.outTradeNo();
+    }
+
+    /** The amount in question with its currency, also if it is not in suspense; null if there is none. */
+    public @Nullable String stake() {
+        return subject != null && subject.amount() instanceof Long minor && subject.currency() instanceof String code
+                ? Amounts.format(minor, code)
+                : money();
+    }
+
+    /** Whether its money in suspense is what a provider did not refund, so that there is no wallet to pay it to. */
+    public static boolean isCardRefund(@Nullable String refundNo) {
+        return refundNo != null && refundNo.startsWith("~kept-");
+    }
+
+    public WorkOrderText text() {
+        return WorkOrderText.of(this, orderNumber());
+    }
+
+    /** For lists: what happened. Without a text for its kind, the first sentence of the detail, shortened. */
     public String summary() {
-        return detail.replaceAll("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){4}(?=\\p{XDigit}{8})", "…")
-                .replaceFirst("(?s)(?<=\\.)\\s.*", "")
-                .replaceFirst("(?s)^(?=.{101})(.{1,98}(?= )|.{98}).*", "$1 …");
+        WorkOrderText text = text();
+        return text.needsDetail()
+                ? detail.replaceAll("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){4}(?=\\p{XDigit}{8})", "…")
+                        .replaceFirst("(?s)(?<=\\.)\\s.*", "")
+                        .replaceFirst("(?s)^(?=.{101})(.{1,98}(?= )|.{98}).*", "$1 …")
+                : text.what();
     }
 
     public boolean awaitsApproval() {

@@ -7,6 +7,7 @@ import dev.paysaga.console.action.RecordedAction;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.finance.AccountItem;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
 import dev.paysaga.saga.web.Problem;
@@ -119,6 +120,13 @@ public class ApiKeyPages {
                     "Merchant and Name must not contain " + KEY_PREFIX
                             + ", with which API keys begin. Nothing was stored.");
         }
+        if (spelledOtherwise(form.merchantId()) instanceof String known) {
+            return afterForm(
+                    HttpStatus.BAD_REQUEST,
+                    form,
+                    null,
+                    "The merchant " + known + " exists. Use that spelling, or another id.");
+        }
         String title = "Create API key " + form.merchantId() + "/" + form.name() + " with " + String.join(", ", scope);
         Reply<Created> reply = actions.executeWithReply(
                 new Command(key, ORDER_SERVICE, KEYS, body, null, title, null), Operator.current(), Created.class);
@@ -132,6 +140,23 @@ public class ApiKeyPages {
                         form,
                         null,
                         "The outcome is unknown (order: " + reply.problem() + "). " + CreationRetries.ADVICE);
+    }
+
+    /** order-service checks this too, but knows no merchant that has only an account. Null if account-service is unavailable. */
+    private @Nullable String spelledOtherwise(String merchantId) {
+        AccountItem.Page page = services.get(
+                        "account",
+                        "v1/accounts?kind=MERCHANT&limit=200",
+                        AccountItem.Page.class,
+                        Operator.current().token())
+                .value();
+        List<String> alike = page == null
+                ? List.of()
+                : page.accounts().stream()
+                        .map(AccountItem::merchantId)
+                        .filter(merchantId::equalsIgnoreCase)
+                        .toList();
+        return alike.isEmpty() || alike.contains(merchantId) ? null : alike.getFirst();
     }
 
     private View afterForm(HttpStatus status, Form form, @Nullable Created created, @Nullable String problem) {

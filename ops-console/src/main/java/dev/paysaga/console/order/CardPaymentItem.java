@@ -11,7 +11,8 @@ public record CardPaymentItem(
         @Nullable Instant inquiredAt,
         @Nullable Instant dueAt,
         @Nullable Snapshot snapshot,
-        @Nullable Review review) {
+        @Nullable Review review,
+        @Nullable Instant refundSafeAt) {
 
     public record Snapshot(
             String status, String currency, References references, List<Refund> refunds, List<Dispute> disputes) {}

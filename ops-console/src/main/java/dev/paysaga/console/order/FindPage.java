@@ -14,8 +14,10 @@ import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.recording.OrderIndex.Filter;
 import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.console.recording.domain.SearchText;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.Names;
 import dev.paysaga.saga.web.Problem;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +59,10 @@ public class FindPage {
     /**
      * @param orders newest first; if more than {@link MergedList#SIZE}, there may be further ones
      * @param exact whether they match exactly, or are only similar
+     * @param lost the work orders about payments with this number that a restore has lost
      */
-    public record Content(String text, List<SeenOrder> orders, boolean exact, List<Reply<?>> missing) {}
+    public record Content(
+            String text, List<SeenOrder> orders, boolean exact, List<WorkOrderItem> lost, List<Reply<?>> missing) {}
 
     private record Payment(UUID orderId) {}
 
@@ -93,7 +97,13 @@ public class FindPage {
                                                 : similar)
                                         .put(order.orderId(), order.listed())),
                         () -> ids.forEach(id -> index.find(id).ifPresent(order -> exact.put(id, order))));
-        if (exact.size() == 1 && (missing.isEmpty() || text.email().isEmpty())) {
+        List<WorkOrderItem> lost = text.fitsInUrl() ? lostPayments(text) : List.of();
+        if (lost.size() == 1 && exact.isEmpty()) {
+            return new RedirectView("/work-orders/account/" + lost.getFirst().id(), true);
+        }
+        if (exact.size() == 1
+                && lost.isEmpty()
+                && (missing.isEmpty() || text.email().isEmpty())) {
             return new RedirectView("/orders/" + exact.firstKey(), true);
         }
         if (exact.isEmpty()) {
@@ -106,9 +116,36 @@ public class FindPage {
                     .ifPresent(end -> index.endingWith(end, MergedList.SIZE)
                             .forEach(order -> similar.putIfAbsent(order.orderId(), order)));
         }
-        List<SeenOrder> shown = List.copyOf((exact.isEmpty() ? similar : exact).values());
+        List<SeenOrder> shown = List.copyOf((exact.isEmpty() && lost.isEmpty() ? similar : exact).values());
         return pages.show(
-                "found", new Content(Names.normalized(q), shown, !exact.isEmpty(), List.copyOf(missing.values())));
+                "found",
+                new Content(
+                        Names.normalized(q),
+                        shown,
+                        !exact.isEmpty() || !lost.isEmpty(),
+                        lost,
+                        List.copyOf(missing.values())));
+    }
+
+    /** A replica of release 0.4.0 ignores the filter, so it is applied here too. */
+    private List<WorkOrderItem> lostPayments(SearchText text) {
+        var found = new ArrayList<WorkOrderItem>();
+        for (String number : text.names()) {
+            Query query =
+                    new Query().with("kind", WorkOrderKind.PAYMENT_LOST.name()).with("outTradeNo", number);
+            WorkOrderItem.Page page = services.get(
+                            "account",
+                            "v1/work-orders" + query,
+                            WorkOrderItem.Page.class,
+                            Operator.current().token())
+                    .value();
+            if (page != null) {
+                page.workOrders().stream()
+                        .filter(item -> number.equals(item.orderNumber()))
+                        .forEach(found::add);
+            }
+        }
+        return found;
     }
 
     private List<UUID> ofPayer(SearchText text, Map<String, Reply<?>> missing) {

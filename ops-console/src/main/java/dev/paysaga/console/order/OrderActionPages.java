@@ -12,12 +12,15 @@ import dev.paysaga.console.page.Text;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.reconciliation.OrderState;
 import dev.paysaga.saga.Names;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -50,6 +53,7 @@ public class OrderActionPages {
      *
      * @param amount of a refund, as entered
      * @param restock the quantities as entered, by field name
+     * @param debitWarning the danger of refunding this order, if it was paid by a debit; null otherwise
      * @param problem why the form was refused; null if it was not
      */
     public record Content(
@@ -59,6 +63,7 @@ public class OrderActionPages {
             String amount,
             Map<String, String> restock,
             String note,
+            @Nullable String debitWarning,
             @Nullable String problem) {
 
         public boolean isPossible() {
@@ -70,7 +75,7 @@ public class OrderActionPages {
         }
 
         private Content refused(String why) {
-            return new Content(id, order, action, amount, restock, note, "Nothing was done. " + why);
+            return new Content(id, order, action, amount, restock, note, debitWarning, "Nothing was done. " + why);
         }
     }
 
@@ -79,7 +84,15 @@ public class OrderActionPages {
         OrderItem order = orders.order(id);
         return pages.show(
                 "orderAction",
-                new Content(id, order, action(name), order.format(order.refundable()), Map.of(), "", null));
+                new Content(
+                        id,
+                        order,
+                        action(name),
+                        order.format(order.refundable()),
+                        Map.of(),
+                        "",
+                        debitWarning(id, order, name),
+                        null));
     }
 
     @PostMapping
@@ -89,6 +102,7 @@ public class OrderActionPages {
             @PathVariable String name,
             @RequestParam UUID key,
             @RequestParam String number,
+            @RequestParam(required = false) @Nullable Long returning,
             @RequestParam(defaultValue = "") String amount,
             @RequestParam(defaultValue = "") String note,
             @RequestParam(defaultValue = "") String confirmed,
@@ -99,8 +113,11 @@ public class OrderActionPages {
             return flow.repeat(key, "/orders/" + id);
         }
         fields.keySet().removeIf(field -> !field.startsWith("restock-"));
-        var form = new Content(id, order, action(name), amount, fields, note, null);
-        if (!form.isPossible() || !number.equals(order.numbers(form.action()).next())) {
+        var form = new Content(id, order, action(name), amount, fields, note, debitWarning(id, order, name), null);
+        boolean repaidSince = returning != null && order.balance().returning() > returning;
+        if (!form.isPossible()
+                || repaidSince
+                || !number.equals(order.numbers(form.action()).next())) {
             return pages.show(
                     HttpStatus.CONFLICT,
                     "orderAction",
@@ -140,6 +157,7 @@ public class OrderActionPages {
             var fields = new HashMap<>(Map.of(
                     "key", List.of(key.toString()),
                     "number", List.of(number),
+                    "returning", List.of(String.valueOf(order.balance().returning())),
                     "amount", List.of(form.amount()),
                     "note", List.of(form.note())));
             form.restock().forEach((field, quantity) -> fields.put(field, List.of(quantity)));
@@ -148,14 +166,25 @@ public class OrderActionPages {
                     new Confirmation(
                             "Refund order " + order.number() + restocking,
                             List.of(transfer),
-                            approval(form, amount),
+                            Stream.of(form.debitWarning(), approval(form, amount))
+                                    .filter(Objects::nonNull)
+                                    .reduce((first, second) -> first + " " + second)
+                                    .orElse(null),
                             fields));
         }
         return send(
                 form,
                 key,
                 "refunds",
-                Map.of("refundNo", number, "amount", amount, "restock", restock),
+                Map.of(
+                        "refundNo",
+                        number,
+                        "amount",
+                        amount,
+                        "restock",
+                        restock,
+                        "alreadyReturned",
+                        order.balance().returning()),
                 "Refund order " + order.number() + restocking + ": " + transfer);
     }
 
@@ -176,6 +205,19 @@ public class OrderActionPages {
             chosen.add(new Units(most.sku(), Long.parseLong(typed)));
         }
         return chosen;
+    }
+
+    /** A bank returns a debit in full even if it was refunded (docs.stripe.com/payments/sepa-debit). */
+    private @Nullable String debitWarning(UUID id, OrderItem order, String name) {
+        Instant safe = action(name) == OrderAction.REFUND && order.isCard() ? orders.refundSafeAt(id) : null;
+        if (safe == null) {
+            return null;
+        }
+        String danger =
+                "This order was paid by a debit. If the payer's bank returns it after you refund it, the payer has the money twice. ";
+        return safe.isAfter(Instant.now())
+                ? danger + "Wait until " + Text.time(safe) + " if you can. This refund is sent at once."
+                : danger + "That has been unlikely since " + Text.time(safe) + ".";
     }
 
     /** Says when the refund becomes a proposal; null if it cannot. Only order-service knows the operator's sum. */

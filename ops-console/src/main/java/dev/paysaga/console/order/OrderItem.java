@@ -3,6 +3,7 @@ package dev.paysaga.console.order;
 import dev.paysaga.console.order.domain.ActionNumbers;
 import dev.paysaga.console.order.domain.OrderAction;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.PaymentBalance;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -39,13 +40,28 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
         return Objects.requireNonNullElse(order.capturedAmount(), order.amount());
     }
 
-    /** What is left after all open and completed refunds. */
-    public long refundable() {
+    /** Who owes what, as order-service counts it. */
+    public PaymentBalance balance() {
+        OrderRows.BalanceFacts facts = Objects.requireNonNullElse(order.balanceFacts(), OrderRows.BalanceFacts.NONE);
         long claimed = refunds.stream()
                 .filter(refund -> refund.state() != REFUND_FAILED)
                 .mapToLong(OrderRows.Refund::amount)
                 .sum();
-        return Math.max(0, charged() - claimed);
+        long taken = order.paymentCaptured() || order.capturedAmount() != null ? charged() : facts.taken();
+        return new PaymentBalance(
+                order.reason() != null,
+                taken,
+                order.refundedAmount() + facts.refunded(),
+                claimed - order.refundedAmount(),
+                taken == 0 ? 0 : Objects.requireNonNullElse(order.chargedBack(), 0L),
+                facts.paidElsewhere(),
+                facts.promised(),
+                facts.unintended());
+    }
+
+    /** What is left after all open and completed refunds, chargebacks and payments elsewhere. */
+    public long refundable() {
+        return balance().refundable();
     }
 
     /** For each product that was sold from stock, the units that no refund has restocked or claimed; sorted by product. */

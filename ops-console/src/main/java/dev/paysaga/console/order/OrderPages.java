@@ -255,7 +255,12 @@ public class OrderPages {
                 .toList();
         List<Open> decisions = workOrders.stream()
                 .filter(row -> row.item().isOpen())
-                .map(row -> new Open(row.item().id(), row.service(), row.item().detail()))
+                .map(row -> new Open(
+                        row.item().id(),
+                        row.service(),
+                        row.item().text().needsDetail()
+                                ? row.item().detail()
+                                : row.item().summary()))
                 .toList();
         return Standing.of(state, statement.events(), parked, decisions, Instant.now());
     }

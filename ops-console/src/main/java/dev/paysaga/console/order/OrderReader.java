@@ -11,6 +11,7 @@ import dev.paysaga.console.recording.EventStore;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.reconciliation.PublishedEvent;
 import dev.paysaga.saga.web.Problem;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,20 @@ final class OrderReader implements RetryCheck {
         return new OrderItem(rows.orders().getFirst(), rows.refunds());
     }
 
+    /** Until when the order's debit is likely to bounce; null if it is no debit, or account-service is unavailable. */
+    @Nullable
+    Instant refundSafeAt(UUID id) {
+        OrderRows rows = services.get(
+                        "account",
+                        "v1/statement?orderId=" + id + "&sections=cardPayments",
+                        OrderRows.class,
+                        Operator.current().token())
+                .value();
+        return rows == null || rows.cardPayments().isEmpty()
+                ? null
+                : rows.cardPayments().getFirst().refundSafeAt();
+    }
+
     Reply<OrderSummary.Page> search(List<String> numbers, List<UUID> ids) {
         return services.search(
                 "order", "v1/order-searches", Map.of("outTradeNos", numbers, "orderIds", ids), OrderSummary.Page.class);
@@ -81,7 +96,7 @@ final class OrderReader implements RetryCheck {
         return open == null
                 ? List.of()
                 : open.workOrders().stream()
-                        .filter(item -> item.awaitsApproval() && id.equals(item.subject()))
+                        .filter(item -> item.awaitsApproval() && id.equals(item.about()))
                         .toList();
     }
 

@@ -46,7 +46,15 @@ public record OrderRows(
             @Nullable CardTerms payment,
             List<Line> lines,
             List<Capture> captures,
-            @Nullable Map<String, String> metadata) {}
+            @Nullable Map<String, String> metadata,
+            @Nullable BalanceFacts balanceFacts,
+            @Nullable Long chargedBack) {}
+
+    /** As in PaymentBalanceChanged. */
+    public record BalanceFacts(long taken, long refunded, long paidElsewhere, long promised, long unintended) {
+
+        static final BalanceFacts NONE = new BalanceFacts(0, 0, 0, 0, 0);
+    }
 
     public record CardTerms(String method, String capture) {
 

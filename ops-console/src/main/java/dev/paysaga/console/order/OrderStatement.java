@@ -68,14 +68,6 @@ public record OrderStatement(
                 .toList();
     }
 
-    /** The sum of the order's transfers of one kind. */
-    public long transferred(String kind) {
-        return transfers().stream()
-                .filter(row -> row.kind().equals(kind))
-                .mapToLong(OrderRows.Transfer::amount)
-                .sum();
-    }
-
     /** Oldest first. */
     public List<OrderRows.Notification> notifications() {
         return Stream.concat(

@@ -96,7 +96,7 @@ class OrderRecorder {
     /** What an event tells about its order; null if it is not about one. */
     static @Nullable SeenOrder read(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {
         PublishedEvent event = PublishedEvent.of(record);
-        if (event == null || RISKS.contains(event.type())) {
+        if (event == null || RISKS.contains(event.type()) || event.type().equals("OrderBalanceChanged")) {
             return null;
         }
         if (event.type().equals(PLACED) && decode(record, wire) instanceof OrderPlaced placed) {

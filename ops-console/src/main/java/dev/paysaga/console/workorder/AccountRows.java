@@ -8,7 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The sections of account-service's statement that name the accounts of a planned transfer. */
-record AccountRows(List<Payment> payments, List<Adjustment> adjustments, List<CardPayment> cardPayments) {
+record AccountRows(
+        List<Payment> payments,
+        List<Adjustment> adjustments,
+        List<CardPayment> cardPayments,
+        List<Transfer> transfers) {
 
     record Payment(
             UUID orderId,
@@ -32,6 +36,20 @@ record AccountRows(List<Payment> payments, List<Adjustment> adjustments, List<Ca
     record Adjustment(UUID workOrderId, @Nullable String accountKey) {}
 
     record CardPayment(UUID orderId, boolean canceled) {}
+
+    record Transfer(String kind, long amount) {}
+
+    /** Whether the merchant was debited for money that went, or must go, back to the payer. */
+    boolean hasRepaid() {
+        return transfers.stream()
+                        .mapToLong(transfer -> switch (transfer.kind()) {
+                            case "REFUND", "CHARGEBACK", "SUSPEND" -> transfer.amount();
+                            case "REFUND_REVERSAL", "CHARGEBACK_REVERSAL", "RETURN" -> -transfer.amount();
+                            default -> 0;
+                        })
+                        .sum()
+                > 0;
+    }
 
     /** Whether this is a card order that was canceled or declined. */
     boolean isUnwanted(UUID orderId) {

@@ -54,7 +54,7 @@ public class ProposalPages {
         if (decision.amount() != null && decision.currency() != null) {
             facts.put("Excess amount", Amounts.format(decision.amount(), decision.currency()));
         } else {
-            facts.put("Amount", Objects.requireNonNullElse(order.money(), ""));
+            facts.put("Amount", Objects.requireNonNullElse(order.stake(), ""));
         }
         if (decision.account() != null) {
             facts.put("Account", decision.account());

@@ -44,10 +44,19 @@ final class TransferPlanner {
                 .reversed();
     }
 
-    /** The suspended capture of a canceled card order is the payer's, so account-service refuses to pay it out. */
+    /** What recording the payment of a failed refund debits. */
+    PlannedTransfer paidElsewhere(WorkOrderItem order) {
+        return new PlannedTransfer(
+                Objects.requireNonNullElse(order.stake(), ""), payment(order, false), "the payer, outside Paysaga");
+    }
+
+    /** account-service refuses to pay out a suspended capture once a part of it is the payer's. */
     boolean refusesPayOut(WorkOrderItem order) {
         return order.kind().equals("CAPTURE_SUSPENDED")
-                && read("payments,cardPayments", order.aggregateId(), (rows, id) -> Optional.of(rows.isUnwanted(id)));
+                && read(
+                        "payments,cardPayments,transfers",
+                        order.aggregateId(),
+                        (rows, id) -> Optional.of(rows.isUnwanted(id) || rows.hasRepaid()));
     }
 
     private String payment(WorkOrderItem order, boolean ofPayer) {

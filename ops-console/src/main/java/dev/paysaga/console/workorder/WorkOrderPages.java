@@ -15,6 +15,7 @@ import dev.paysaga.console.client.ProposalItem;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
+import dev.paysaga.console.client.WorkOrderText;
 import dev.paysaga.console.differences.DifferenceStore;
 import dev.paysaga.console.differences.RecordedDifference;
 import dev.paysaga.console.finance.FinanceCalls;
@@ -26,6 +27,8 @@ import dev.paysaga.console.page.MergedList.Row;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
 import dev.paysaga.console.page.Text;
+import dev.paysaga.console.recording.OrderIndex;
+import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.console.workorder.domain.WorkOrderActions;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Input;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
@@ -63,6 +66,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     private final TransferPlanner planner;
     private final RedrivePlanner redrives;
     private final FinanceCalls finance;
+    private final OrderIndex index;
     private final JsonMapper json;
 
     WorkOrderPages(
@@ -74,6 +78,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             TransferPlanner planner,
             RedrivePlanner redrives,
             FinanceCalls finance,
+            OrderIndex index,
             JsonMapper json) {
         super(pages, services, batches, KIND);
         this.flow = flow;
@@ -81,6 +86,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         this.planner = planner;
         this.redrives = redrives;
         this.finance = finance;
+        this.index = index;
         this.json = json;
     }
 
@@ -104,6 +110,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     /**
      * One work order.
      *
+     * @param number of its order; null if it has none, or it is unknown
      * @param difference what a work order about a difference is about; null for others
      * @param requests what the proposer of an order's change entered in the console, which alone has the note
      * @param refused the form that was refused; null for none
@@ -112,6 +119,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     public record OneContent(
             String service,
             WorkOrderItem order,
+            @Nullable String number,
             List<Option> options,
             @Nullable RecordedDifference difference,
             SuspendedLine line,
@@ -119,6 +127,10 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             List<RecordedAction> requests,
             @Nullable DecisionForm refused,
             @Nullable String problem) {
+
+        public WorkOrderText text() {
+            return WorkOrderText.of(order, number);
+        }
 
         /** What the fields of an option show. */
         public DecisionForm form(Option option) {
@@ -219,6 +231,11 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 new OneContent(
                         service,
                         order,
+                        order.orderNumber() == null
+                                ? index.find(order.aggregateId())
+                                        .map(SeenOrder::outTradeNo)
+                                        .orElse(null)
+                                : order.orderNumber(),
                         order.isOpen() ? offered(order) : List.of(),
                         service.equals(ServiceClient.CONSOLE)
                                 ? differences.find(id).orElse(null)
@@ -231,7 +248,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     }
 
     private List<RecordedAction> requests(WorkOrderItem order) {
-        UUID subject = order.subject();
+        UUID subject = order.about();
         ProposalItem proposal = order.proposal();
         if (proposal == null || proposal.decision() != null || subject == null) {
             return List.of();
@@ -278,7 +295,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 .map(difference -> DecisionForm.warning(difference, amount))
                 .filter(text -> !text.isEmpty())
                 .or(() -> SuspendedLine.of(order, finance).warning(form.account()))
-                .orElse(option.movesMoney() ? null : RedrivePlanner.WARNING);
+                .orElse(option.equals(WorkOrderActions.REDRIVE) ? RedrivePlanner.WARNING : null);
         Map<String, List<String>> fields = Map.of(
                 "key", List.of(UUID.randomUUID().toString()),
                 "action", List.of(form.action()),
@@ -292,7 +309,8 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     @Override
     protected Item describe(Row<WorkOrderItem> row) {
         WorkOrderItem order = row.item();
-        return new Item(new Ticked(row.service(), order.id()), Text.words(order.kind()), order.detail(), order.money());
+        return new Item(
+                new Ticked(row.service(), order.id()), Text.words(order.kind()), order.summary(), order.stake());
     }
 
     /** Actions that mean the same for all of them, and need nothing but a note and their sum in one currency. */
@@ -338,10 +356,14 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     private Plan plan(UUID key, Row<WorkOrderItem> row, Option option, DecisionForm form) {
         WorkOrderItem order = row.item();
         List<PlannedTransfer> transfers = switch (option.input()) {
-            case NONE ->
-                option.equals(WorkOrderActions.REDRIVE)
+            case NONE -> {
+                if (option.equals(WorkOrderActions.PAID_ELSEWHERE)) {
+                    yield List.of(planner.paidElsewhere(order));
+                }
+                yield option.equals(WorkOrderActions.REDRIVE)
                         ? redrives.of(row.service(), order.aggregateId().toString(), "", null)
                         : List.of();
+            }
             case POSTING ->
                 List.of(PlannedTransfer.intoSuspense(form.account(), form.minorUnits(order), form.currency()));
             case CONFIRMED_AMOUNT, ACCOUNT -> List.of(planner.outOfSuspense(order, option, form.account()));

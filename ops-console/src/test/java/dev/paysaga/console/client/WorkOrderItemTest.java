@@ -2,11 +2,14 @@ package dev.paysaga.console.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.wire.Operations.Subject;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class WorkOrderItemTest {
 
@@ -19,12 +22,26 @@ final class WorkOrderItemTest {
         "MATCH_PROPOSED,"
     })
     void a_proposal_leads_to_its_order_or_nowhere(String kind, @Nullable UUID subject) {
-        String detail = "Cancel order T-1 (00000000-0000-0000-0000-000000000002) of acme for 20.00 EUR.";
+        var about = kind.equals("ORDER_CHANGE_PROPOSED")
+                ? new Subject(new UUID(0, 2), "T-1", "EUR", 2000L, "CANCEL")
+                : null;
 
-        var item = new WorkOrderItem(
-                AGGREGATE, kind, AGGREGATE, null, null, null, null, detail, "OPEN", null, null, null, null, null, null);
+        assertThat(item(kind, "Cancel order (00000000-0000-0000-0000-000000000003) of acme.", about)
+                        .about())
+                .isEqualTo(subject);
+    }
 
-        assertThat(item.subject()).isEqualTo(subject);
+    @ParameterizedTest
+    @EnumSource(WorkOrderKind.class)
+    void the_text_for_staff_has_no_code_and_recommends_only_an_action_of_its_kind(WorkOrderKind kind) {
+        WorkOrderText text = item(kind.name(), "", new Subject(AGGREGATE, "1001", "EUR", 2000L, null))
+                .text();
+
+        assertThat(text.what() + text.advice()).doesNotContain("_", "null");
+        assertThat(text.recommended()).matches(action -> action == null || kind.takes(action));
+        if (!text.needsDetail()) {
+            assertThat(text.what()).contains("order 1001");
+        }
     }
 
     @ParameterizedTest
@@ -44,9 +61,12 @@ final class WorkOrderItemTest {
     }
 
     private static String summary(String detail) {
+        return item("K", detail, null).summary();
+    }
+
+    private static WorkOrderItem item(String kind, String detail, @Nullable Subject subject) {
         return new WorkOrderItem(
-                        AGGREGATE, "K", AGGREGATE, null, null, null, null, detail, "OPEN", null, null, null, null, null,
-                        null)
-                .summary();
+                AGGREGATE, kind, AGGREGATE, null, null, null, null, detail, "OPEN", null, null, null, null, null, null,
+                subject);
     }
 }

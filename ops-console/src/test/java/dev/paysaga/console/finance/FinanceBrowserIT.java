@@ -139,7 +139,7 @@ class FinanceBrowserIT extends LedgerServer {
                 "/finance/statement?merchantId=acme&accountId=shop",
                 "/work-orders/account/" + StubFinance.WORK_ORDER
             })
-    void a_page_has_no_finding_in_light_and_dark(String page) {
+    void a_page_has_no_finding(String page) {
         assertThat(new AccessibilityCheck(browser).findings(address(page), page))
                 .isEmpty();
     }

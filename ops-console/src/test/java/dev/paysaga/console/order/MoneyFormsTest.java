@@ -45,6 +45,8 @@ class MoneyFormsTest {
                 null,
                 List.of(),
                 List.of(),
+                null,
+                null,
                 null);
         var rows = new OrderRows(
                 List.of(paid),
@@ -76,7 +78,7 @@ class MoneyFormsTest {
                 null,
                 null,
                 List.of());
-        var form = new OrderActionPages.Content(id, statement.item(), OrderAction.REFUND, "", Map.of(), "", null);
+        var form = new OrderActionPages.Content(id, statement.item(), OrderAction.REFUND, "", Map.of(), "", null, null);
 
         assertThat(render("part/progress.jte", page, mayMoveMoney).contains("/refund"))
                 .isEqualTo(mayMoveMoney);

@@ -137,9 +137,8 @@ class StoredOrdersIT extends LedgerServer {
     @Test
     void a_canceled_order_shows_a_late_payment_and_its_reason_without_the_search() throws Exception {
         UUID id = StubOrders.add("OLD-1", """
-                "state": 51, "reason": "PAYMENT_TIMED_OUT", "paymentCaptured": false, "payment": {}, "transfers": [
-                  {"kind": "CHARGE", "amount": 1400, "currency": "EUR", "createdAt": "2024-03-02T17:00:00Z"},
-                  {"kind": "REFUND", "amount": 1400, "currency": "EUR", "createdAt": "2024-03-02T17:01:00Z"}]""");
+                "state": 51, "reason": "PAYMENT_TIMED_OUT", "paymentCaptured": false, "payment": {},
+                "balanceFacts": {"taken": 1400, "refunded": 1400}""");
         StubOrders.DOWN.add("order-searches");
 
         assertThat(browser.get("/orders/" + id).body())
@@ -151,7 +150,8 @@ class StoredOrdersIT extends LedgerServer {
         UUID id = StubOrders.add("OLD-1", "");
         UUID workOrder = UUID.randomUUID();
         StubOrders.PROPOSALS.add("""
-                {"id": "%s", "kind": "ORDER_CHANGE_PROPOSED", "detail": "Refund 1.00 EUR of order OLD-1 (%s) of acme.",
+                {"id": "%s", "kind": "ORDER_CHANGE_PROPOSED", "detail": "Refund 1.00 EUR of order OLD-1 (%2$s) of acme.",
+                 "subject": {"orderId": "%2$s"},
                  "status": "OPEN", "proposal": {"status": "PENDING", "proposer": "alice"}}""".formatted(workOrder, id));
 
         HttpResponse<String> part = browser.get("/orders/" + id + "/progress");

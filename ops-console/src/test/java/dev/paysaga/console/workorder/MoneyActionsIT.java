@@ -47,6 +47,7 @@ class MoneyActionsIT extends LedgerServer {
     @AfterEach
     void close() {
         LEDGER.canceled = false;
+        LEDGER.refunded = true;
         browser.close();
     }
 
@@ -136,6 +137,7 @@ class MoneyActionsIT extends LedgerServer {
             """)
     void each_action_shows_the_amount_and_both_accounts_first(
             String kind, long amount, String action, String account, String from, String to) throws Exception {
+        LEDGER.refunded = false;
         String page =
                 browser.get("/work-orders/account/" + LEDGER.open(kind, amount)).body();
 
@@ -151,9 +153,12 @@ class MoneyActionsIT extends LedgerServer {
         assertThat(LEDGER.posts).singleElement().asString().contains(action, account, "\"amount\":" + amount + "}");
     }
 
-    @Test
-    void the_capture_of_a_canceled_card_order_cannot_be_paid_out() throws Exception {
-        LEDGER.canceled = true;
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void the_capture_of_a_canceled_or_refunded_order_cannot_be_paid_out(boolean canceled, boolean refunded)
+            throws Exception {
+        LEDGER.canceled = canceled;
+        LEDGER.refunded = refunded;
         String id = LEDGER.open("CAPTURE_SUSPENDED", 650);
 
         for (String page : List.of("account/" + id, "several?row=account:" + id)) {

@@ -11,6 +11,7 @@ import dev.paysaga.console.workorder.WorkOrderPages.OneContent;
 import dev.paysaga.console.workorder.domain.WorkOrderActions;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.ops.OpsProperties;
+import dev.paysaga.wire.Operations.Subject;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -59,6 +60,7 @@ class OfferedActionsTest {
     @CsvSource(textBlock = """
             REFUND_SUSPENDED,          ''
             LINE_SUSPENDED,            ''
+            REFUND_OWED, ''
             REFUND_UNKNOWN,            ''
             PROVIDER_MISMATCH,         WRITE_OFF
             RECONCILIATION_DIFFERENCE, WRITE_OFF
@@ -90,10 +92,17 @@ class OfferedActionsTest {
     }
 
     @Test
-    void the_form_of_an_action_that_the_text_names_says_so() {
-        assertThat(page("SAGA_STUCK", null, OPS))
-                .containsSubsequence("Resend requests", "calls this RESEND", "Accept as is")
-                .doesNotContain("calls this WRITE_OFF");
+    void a_page_says_what_happened_what_to_do_and_what_each_button_moves() {
+        assertThat(page("REFUND_OWED", null, MONEY))
+                .containsSubsequence(
+                        "A refund for order T-1 failed, so the payer is still owed 3.00 EUR.",
+                        "What to do.",
+                        "Technical details",
+                        "what happened; RESEND helps",
+                        "Record external payment",
+                        "Recommended",
+                        "already paid 3.00 EUR to the payer",
+                        "No longer owed");
     }
 
     private static List<String> actions(String page) {
@@ -117,10 +126,12 @@ class OfferedActionsTest {
                 null,
                 null,
                 null,
-                proposal);
+                proposal,
+                new Subject(id, "T-1", "EUR", 300L, null));
         var content = new OneContent(
                 "account",
                 order,
+                "T-1",
                 WorkOrderActions.of(kind, null),
                 null,
                 new SuspendedLine(false, List.of()),

@@ -59,4 +59,9 @@ public record SearchText(String typed) {
         return Optional.of(Names.normalized(typed).replaceFirst("^~", ""))
                 .filter(ref -> ref.matches("(?!(sk|rk|whsec)_)[\\w-]{1,255}"));
     }
+
+    /** Whether it is neither an e-mail address nor one of Stripe's secrets. */
+    public boolean fitsInUrl() {
+        return email().isEmpty() && !Names.normalized(typed).matches("(?s).*\\b(sk|rk|whsec)_.*");
+    }
 }

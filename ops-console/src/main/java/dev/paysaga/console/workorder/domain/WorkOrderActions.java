@@ -13,7 +13,7 @@ public final class WorkOrderActions {
     private static final Option RESEND = new Option(
             "RESEND",
             "Resend requests",
-            "Publishes the pending requests again. Services that have already handled them ignore them.",
+            "Asks the services again to finish the order. Nothing is charged or refunded twice.",
             Input.NONE);
 
     private static final Option POST_TO_SUSPENSE = new Option(
@@ -25,6 +25,32 @@ public final class WorkOrderActions {
 
     public static final Option REDRIVE = new Option(
             "RETRY", "Redrive", "Handles the parked event, then those queued behind it, in order.", Input.NONE);
+
+    /** Its work order has no money in suspense, so the request names no amount. */
+    public static final Option PAID_ELSEWHERE = new Option(
+            "PAY_OUT",
+            "Record external payment",
+            "Sends no money. Records that you have already paid %s to the payer, and debits the merchant's account.",
+            Input.NONE);
+
+    private static final Option WAIVE = new Option(
+            "WRITE_OFF",
+            "No longer owed",
+            "Moves no money. The merchant keeps %s, for example because the payer took a voucher.",
+            Input.NONE);
+
+    private static final List<Option> UNREFUNDED_CARD = List.of(
+            money(
+                    Counterparty.EXTERNAL,
+                    "PAY_OUT",
+                    "Record external payment",
+                    "Sends no money. Records that you have already paid %s to the payer."),
+            money(
+                    Counterparty.MERCHANT,
+                    "RETURN",
+                    "Refunded in the dashboard",
+                    "Asks the provider whether the payer has got %s back, and if so credits the merchant's account, which paid for it."
+                            + " Otherwise it is refused."));
 
     private WorkOrderActions() {}
 
@@ -62,12 +88,21 @@ public final class WorkOrderActions {
      *
      * @param action as the API names it
      * @param label of the button
-     * @param effect what happens, in one sentence or two
+     * @param template what happens, in one sentence or two, with {@code %s} for the amount
      */
-    public record Option(String action, String label, String effect, Input input, Counterparty counterparty) {
+    public record Option(String action, String label, String template, Input input, Counterparty counterparty) {
 
         Option(String action, String label, String effect, Input input) {
             this(action, label, effect, input, Counterparty.NONE);
+        }
+
+        public String effect() {
+            return effect(null);
+        }
+
+        /** @param amount with its currency; null if it is unknown */
+        public String effect(@Nullable String amount) {
+            return template.replace("%s", amount == null ? "the money" : amount);
         }
 
         public boolean movesMoney() {
@@ -76,7 +111,11 @@ public final class WorkOrderActions {
 
         /** As the services decide: a RETURN or a redrive can move money later. */
         public boolean needsMoneyScope() {
-            return movesMoney() || action.equals("RETURN") || equals(REDRIVE);
+            return movesMoney()
+                    || action.equals("RETURN")
+                    || equals(REDRIVE)
+                    || equals(PAID_ELSEWHERE)
+                    || equals(WAIVE);
         }
     }
 
@@ -87,63 +126,57 @@ public final class WorkOrderActions {
             return code.endsWith("_PROPOSED") ? List.of() : List.of(WRITE_OFF);
         }
         // What a card's provider could not refund has no wallet to go to.
-        boolean card = refundNo != null && refundNo.startsWith("~kept-");
-        return options(kind).stream()
-                .filter(option -> !card || option.counterparty() != Counterparty.PAYER)
-                .toList();
+        boolean isCard = refundNo != null && refundNo.startsWith("~kept-");
+        return kind == WorkOrderKind.REFUND_SUSPENDED && isCard ? UNREFUNDED_CARD : options(kind);
     }
 
     private static List<Option> options(WorkOrderKind kind) {
         return switch (kind) {
             case REFUND_SUSPENDED ->
                 List.of(
-                        money(
-                                Counterparty.PAYER,
-                                "RETRY",
-                                "Refund again",
-                                "Pays the refund from suspense to the payer's account."),
+                        money(Counterparty.PAYER, "RETRY", "Refund again", "Pays %s to the payer's wallet."),
                         money(
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
                                 "Record external payment",
-                                "Records that the payer was paid outside of Paysaga."),
+                                "Sends no money. Records that you have already paid %s to the payer."),
                         money(
                                 Counterparty.MERCHANT,
                                 "RETURN",
                                 "Return to the merchant",
-                                "Moves the money from suspense to the merchant's account."));
+                                "Fails the refund: the merchant gets %s back, and the payer gets nothing."));
             case CAPTURE_SUSPENDED ->
                 List.of(
                         money(
                                 Counterparty.MERCHANT,
                                 "RETRY",
                                 "Pay the merchant",
-                                "Moves the money from suspense to the merchant's account."),
+                                "Moves %s to the merchant's account."),
                         money(
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
                                 "Record external payment",
-                                "Records that the merchant was paid outside of Paysaga."));
+                                "Sends no money. Records that you have already paid %s to the merchant."));
+            case REFUND_OWED -> List.of(PAID_ELSEWHERE, WAIVE);
             case REFUND_UNKNOWN ->
                 List.of(new Option(
                         "RETURN",
                         "Mark the refund as failed",
-                        "Do this only after the provider has confirmed that it will not make the refund. No money moves now,"
-                                + " but the merchant can refund again, so the payer could be refunded twice.",
+                        "Moves no money. The payer is then owed %s, and you can refund it again. If the provider still makes"
+                                + " this refund, the payer is repaid twice.",
                         Input.NONE));
             case PROVIDER_MISMATCH ->
                 List.of(
                         new Option(
                                 "WRITE_OFF",
                                 "Accept the mismatch",
-                                "Closes the work order. The provider's report is not applied to the payment or the ledger.",
+                                "Sends no money, and closes the work order. A refund that the provider has already made is then recorded on the order.",
                                 Input.NONE),
                         new Option(
                                 "RETURN",
                                 "End the payment",
-                                "Void or refund in the provider's dashboard first. Cancels an order that is not captured, and fails the pending"
-                                        + " refunds that the provider does not show. A refund that was sent can fail only after 24 hours."
-                                        + " Money captured for a canceled order moves to suspense.",
+                                "Sends no money. Cancels the order if it is not paid, and fails its unsent refunds. If the payer of a"
+                                        + " canceled order was charged, a new work order shows what is owed.",
                                 Input.NONE));
             case HOLD_UNDECIDED -> List.of(RESEND);
             case DIFFERENCE_SUSPENDED ->
@@ -152,18 +185,18 @@ public final class WorkOrderActions {
                                 Counterparty.ORIGIN,
                                 "RETURN",
                                 "Return",
-                                "Moves the money back to, or from, the account that had the difference."),
+                                "Moves %s back to, or from, the account that had the difference."),
                         new Option(
                                 "PAY_OUT",
                                 "Move elsewhere",
-                                "Moves the money to or from the account that you enter, or records an external payment.",
+                                "Moves %s to or from the account that you enter, or records an external payment.",
                                 Input.ACCOUNT,
                                 Counterparty.NAMED));
             case LINE_SUSPENDED ->
                 List.of(new Option(
                         "PAY_OUT",
                         "Assign the money",
-                        "Moves the money to or from a wallet, a merchant's account or a fees account such as ~/FEES-main-EUR."
+                        "Moves %s to or from a wallet, a merchant's account or a fees account such as ~/FEES-main-EUR."
                                 + " For unrelated business, leave the account empty.",
                         Input.ACCOUNT,
                         Counterparty.NAMED));
@@ -186,18 +219,20 @@ public final class WorkOrderActions {
                         Input.NONE));
             case PAYMENT_LOST,
                     REPAID_TWICE,
+                    CHARGED_BACK,
                     DUPLICATE_ORDER,
                     RESERVATION_UNDECIDED,
                     REQUESTS_LOST,
                     NOT_RECOVERED,
                     MISSING_AFTER_RECOVERY -> List.of(WRITE_OFF);
-            // Approved or rejected instead: WRITE_OFF would end the proposal without the money scope.
+            // Approved or rejected instead.
             case DEPOSIT_PROPOSED,
                     MATCH_PROPOSED,
                     OPENING_BALANCE_PROPOSED,
                     REVERSAL_PROPOSED,
                     PROVIDER_ACCOUNT_PROPOSED,
                     UNRELATED_TEXTS_PROPOSED,
+                    WEBHOOK_PROPOSED,
                     ORDER_CHANGE_PROPOSED -> List.of();
         };
     }

@@ -1,0 +1,227 @@
+package dev.paysaga.console.client;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.paysaga.events.WorkOrderKind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A work order in words for shop staff. They come from its fields; its detail is for developers.
+ *
+ * @param what what happened, in one sentence
+ * @param advice what to do
+ * @param recommended the action that the advice ends with; null if it needs no button here
+ * @param needsDetail whether the detail has facts without which staff cannot decide
+ */
+public record WorkOrderText(
+        String what, String advice, @Nullable String recommended, boolean needsDetail) {
+
+    private static final String ACCEPT = "WRITE_OFF";
+
+    private WorkOrderText(String what, String advice, @Nullable String recommended) {
+        this(what, advice, recommended, false);
+    }
+
+    /** @param number of its order; null if it is unknown */
+    public static WorkOrderText of(WorkOrderItem item, @Nullable String number) {
+        WorkOrderKind kind = WorkOrderKind.of(item.kind());
+        if (kind == null) {
+            return new WorkOrderText("This needs an operator's decision.", "Read the details below.", null, true);
+        }
+        String order = number == null ? "an order" : "order " + number;
+        String amount = requireNonNullElse(item.stake(), "money");
+        String cause =
+                item.subject() == null ? "" : requireNonNullElse(item.subject().cause(), "");
+        return switch (kind) {
+            case REFUND_SUSPENDED ->
+                WorkOrderItem.isCardRefund(item.refundNo())
+                        ? new WorkOrderText(
+                                "The payer was charged for " + order
+                                        + " although it was canceled, and the provider did not refund " + amount + ".",
+                                payElsewhere(amount)
+                                        + " If you refund it in the provider's dashboard instead, this work order closes by itself.",
+                                "PAY_OUT")
+                        : new WorkOrderText(
+                                "A refund of " + amount + " for " + order
+                                        + " did not reach the payer, because an account is blocked or closed.",
+                                "Unblock the payer's wallet or the merchant's account, then choose “Refund again”.",
+                                "RETRY");
+            case REFUND_OWED ->
+                new WorkOrderText(
+                        "A refund for " + order + " failed, so the payer is still owed " + amount + ".",
+                        payElsewhere(amount)
+                                + " If you refund the order again instead, this work order closes by itself. Do not do both.",
+                        "PAY_OUT");
+            case CAPTURE_SUSPENDED ->
+                new WorkOrderText(
+                        "The payer paid " + amount + " for " + order
+                                + ", but the merchant's account is blocked or closed and did not receive it.",
+                        "Unblock the merchant's account, then choose “Pay the merchant”.",
+                        "RETRY");
+            case CHARGED_BACK ->
+                new WorkOrderText(
+                        "The payer's bank took back the payment for " + order + ", so the payer owes " + amount + ".",
+                        "Do not refund this order. Contest the dispute in the provider's dashboard: if you win, this work order closes by itself."
+                                + " If you cannot, ask the payer for the money or accept the loss, then choose “Accept as is”.",
+                        ACCEPT);
+            case REPAID_TWICE ->
+                new WorkOrderText(
+                        "The payer of " + order + " was repaid twice, and owes " + amount + ".",
+                        "Do not refund this order again. If a dispute is open, contest it in the provider's dashboard."
+                                + " Otherwise ask the payer to return the money, then choose “Accept as is”.",
+                        ACCEPT);
+            case REFUND_UNKNOWN ->
+                new WorkOrderText(
+                        "A refund of " + amount + " for " + order
+                                + " was sent to the provider, which has neither made nor refused it.",
+                        "Do not refund again yet. Send the technical details to the provider's support. If the refund appears, this work order"
+                                + " closes by itself. Only if they confirm that it never will, choose “Mark the refund as failed”.",
+                        null);
+            case PROVIDER_MISMATCH -> mismatch(cause, order, amount);
+            case PAYMENT_LOST -> lost(cause, order, amount);
+            case HOLD_UNDECIDED ->
+                new WorkOrderText(
+                        "The payer's " + amount + " for " + order
+                                + " has been on hold for too long, without being charged or released.",
+                        "Choose “Resend requests”, so that the order continues.",
+                        "RESEND");
+            case SAGA_STUCK ->
+                cause.equals("PROCESSING")
+                        ? new WorkOrderText(
+                                "The provider has still not decided the payment of " + amount + " for " + order + ".",
+                                "Do not ship yet. Look the payment up in the provider's dashboard, and choose “Resend requests” to keep waiting.",
+                                "RESEND")
+                        : new WorkOrderText(
+                                "The processing of " + order + " has stopped.",
+                                "Open the order, and follow the note at its top if it names a parked event. Otherwise choose “Resend requests”.",
+                                "RESEND");
+            case DUPLICATE_ORDER ->
+                new WorkOrderText(
+                        "After a database failure, " + order + " was placed twice.",
+                        cause.equals("CANCELED")
+                                ? "The duplicate is canceled and charges nothing. Choose “Accept as is”."
+                                : "Search for the order number. If both orders are paid, refund this one. Then choose “Accept as is”.",
+                        ACCEPT);
+            case ORDER_CHANGE_PROPOSED ->
+                new WorkOrderText(
+                        switch (cause) {
+                            case "REFUND" ->
+                                "A refund of " + amount + " for " + order + " needs a second person's approval.";
+                            case "CAPTURE" ->
+                                "Charging " + amount + " for " + order + " needs a second person's approval.";
+                            case "CANCEL" ->
+                                "Canceling " + order + ", worth " + amount + ", needs a second person's approval.";
+                            default -> "A change of " + order + " needs a second person's approval.";
+                        },
+                        "Open the order and check that this is still due, then approve or reject it.",
+                        null,
+                        true);
+            case DEPOSIT_PROPOSED,
+                    MATCH_PROPOSED,
+                    OPENING_BALANCE_PROPOSED,
+                    REVERSAL_PROPOSED,
+                    PROVIDER_ACCOUNT_PROPOSED,
+                    UNRELATED_TEXTS_PROPOSED,
+                    WEBHOOK_PROPOSED -> general(kind, "Check the details below, then approve or reject it.", null);
+            case LINE_SUSPENDED ->
+                new WorkOrderText(
+                        "A bank or provider statement has " + amount + " that belongs to no known payment.",
+                        "If a transfer is suggested below, match the line with it. Otherwise find out whose money it is, and choose “Assign the money”.",
+                        null,
+                        true);
+            case DIFFERENCE_SUSPENDED ->
+                new WorkOrderText(
+                        "An operator has set aside a difference of " + amount + " until its cause is known.",
+                        "Find out whose money it is. Choose “Return” if it belongs to the account that it came from, or else “Move elsewhere”.",
+                        null,
+                        true);
+            case DIFFERENCE_NOT_POSTED ->
+                general(kind, "Read the cause below. Correct the posting, or choose “Accept as is” to drop it.", null);
+            case RECONCILIATION_DIFFERENCE ->
+                general(
+                        kind,
+                        "Move no money yet. Have a developer check the details below; it closes by itself once the difference is gone.",
+                        null);
+            case EVENT_PARKED -> general(kind, "Have a developer fix the cause below, then choose “Redrive”.", "RETRY");
+            case WEBHOOK_FAILING ->
+                general(kind, "Repair the shop's endpoint, then choose “Resend webhooks”.", "RETRY");
+            case BACKUP_FAILING ->
+                general(kind, "Fix the cause below. This closes by itself after the next backup.", null);
+            case RESERVATION_UNDECIDED, REQUESTS_LOST, NOT_RECOVERED, MISSING_AFTER_RECOVERY ->
+                general(kind, "Follow the details below, then choose “Accept as is”.", ACCEPT);
+        };
+    }
+
+    private static WorkOrderText general(WorkOrderKind kind, String advice, @Nullable String recommended) {
+        return new WorkOrderText(kind.meaning() + ".", advice, recommended, true);
+    }
+
+    private static String payElsewhere(String amount) {
+        return "Pay " + amount
+                + " to the payer in another way, such as a bank transfer, then choose “Record external payment”.";
+    }
+
+    private static WorkOrderText mismatch(String cause, String order, String amount) {
+        return switch (cause) {
+            case "LOST_REFUND" ->
+                new WorkOrderText(
+                        "The provider has already refunded " + order + ", but a restore has lost that refund's number.",
+                        "Do not refund again. Have the shop's program repeat its refund request: that pays nothing, and closes this work order."
+                                + " Only if no program will repeat it, choose “Accept the mismatch”.",
+                        null);
+            case "OVERDUE" ->
+                new WorkOrderText(
+                        "The payment of " + amount + " for " + order + " has been processing for 30 days.",
+                        "Do not ship. Choose “End the payment” to cancel the order. If the payment still succeeds, it is refunded.",
+                        "RETURN");
+            default ->
+                new WorkOrderText(
+                        "What the provider reports about " + order + " does not fit its payment of " + amount + ".",
+                        "Do not ship or refund yet. Send the technical details to a developer or the provider's support. This work order closes"
+                                + " by itself when the report fits again.",
+                        null);
+        };
+    }
+
+    private static WorkOrderText lost(String cause, String order, String amount) {
+        String lost = "A restore has lost " + order;
+        String then = " Then choose “Accept as is”.";
+        return switch (cause) {
+            case "CAPTURED" ->
+                new WorkOrderText(
+                        lost + ", for which the payer has paid " + amount + ".",
+                        "Do not charge the payer again. Deliver the order and correct its stock, or refund it in the provider's dashboard."
+                                + then,
+                        ACCEPT);
+            case "HELD" ->
+                new WorkOrderText(
+                        lost + ", for which the provider holds " + amount + " of the payer.",
+                        "Do not charge the payer again. In the provider's dashboard, capture the payment and deliver the order, or cancel it."
+                                + then,
+                        ACCEPT);
+            case "PROCESSING" ->
+                new WorkOrderText(
+                        lost + ", whose payment of " + amount + " is still processing.",
+                        "Do not deliver yet, and do not charge the payer again. Wait: a new work order replaces this one if the payment succeeds.",
+                        null);
+            case "PAID_TWICE" ->
+                new WorkOrderText(
+                        lost + ", and its payer has paid twice: " + amount + " before the restore, and again after it.",
+                        "In the provider's dashboard, refund or cancel the earlier payment, which the technical details name."
+                                + then,
+                        ACCEPT);
+            case "CLOSED" ->
+                new WorkOrderText(
+                        lost + ", and its payment of " + amount + " has ended without a charge.",
+                        "Tell the payer to order again." + then,
+                        ACCEPT);
+            default ->
+                new WorkOrderText(
+                        lost + ", which the payer may have paid.",
+                        "Do not charge the payer again. Look the payment up in the provider's dashboard, and deliver or refund it."
+                                + then,
+                        ACCEPT,
+                        true);
+        };
+    }
+}
