@@ -182,7 +182,8 @@ record Lifecycle(Account account) {
         }
         long amount = part == null ? payment.refundable() : part;
         Amounts.check(amount, payment.refundable(), payment.terms().currency());
-        boolean slow = card(payment) == TestCard.SLOW_REFUND;
+        boolean slow = card(payment) == TestCard.SLOW_REFUND
+                || payment.method() != null && account.settings().slowRefunds();
         long due =
                 slow || card(payment) == TestCard.FAILING_REFUND ? account.now() + REFUND_DELAY_SECONDS : Payment.NEVER;
         String id = (payment.method() == null ? "re_" : "pyr_") + Account.newToken();

@@ -83,6 +83,11 @@ public final class SandboxAccount {
         post("", Map.of("rateLimits", on));
     }
 
+    /** Whether refunds of iDEAL and debits are pending for a minute. */
+    public void slowRefunds(boolean on) {
+        post("", Map.of("slowRefunds", on));
+    }
+
     public void sendCallbacksTo(@Nullable URI url) {
         post("", Collections.singletonMap("callbackUrl", url));
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param setupIncomplete whether the account cannot charge, and its pages are refused
  * @param missingPermissions what the API key may not do
  * @param rateLimits whether requests above Stripe's live limits get 429
+ * @param slowRefunds whether refunds of iDEAL and debits are pending for a minute. At Stripe they take days
  * @param endpoints get callbacks, as {@code callbackUrl} does
  */
 record Settings(
@@ -30,6 +31,7 @@ record Settings(
         boolean setupIncomplete,
         Set<Permission> missingPermissions,
         boolean rateLimits,
+        boolean slowRefunds,
         List<WebhookEndpoint> endpoints) {
     Settings {
         endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
@@ -64,6 +66,7 @@ record Settings(
                 true,
                 false,
                 Set.of(),
+                false,
                 false,
                 List.of());
     }

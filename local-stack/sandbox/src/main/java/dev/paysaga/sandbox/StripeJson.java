@@ -183,9 +183,11 @@ final class StripeJson {
                 .put("source", transaction.source())
                 .put("currency", lower(transaction.currency()))
                 .put("amount", transaction.amount())
+                // Stripe's recorded dispute transactions have no rate.
                 .put(
                         "exchange_rate",
                         transaction.converted() == null
+                                        || transaction.category().startsWith("dispute")
                                 ? null
                                 : transaction.converted().rate())
                 .put("fee", transaction.fee())

@@ -42,7 +42,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
@@ -370,8 +369,7 @@ public final class Chaos {
             var totals = new RunTotals(system.databases(), run);
             totals.addTo(counts);
             waiting.until("the console's work orders match the books");
-            RunAudit.Outcome workOrders = audit.workOrders(
-                    books.differences(), cardVerdict == null ? Set.of() : cardVerdict.repaidTwice(), counts);
+            RunAudit.Outcome workOrders = audit.workOrders(books.differences(), counts);
             broken.addAll(workOrders.unexpected());
             var evidence = new Evidence(
                     faults,

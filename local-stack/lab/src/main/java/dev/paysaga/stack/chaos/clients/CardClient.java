@@ -43,6 +43,7 @@ final class CardClient {
         SLOW_REFUND,
         FAILING_REFUND,
         REFUND_IN_DASHBOARD,
+        REFUND_TWICE,
         DISPUTE,
         CARD_AT_CHECKOUT,
         IMMEDIATE,
@@ -55,11 +56,15 @@ final class CardClient {
 
     private static final Set<Task> CHECKOUT = EnumSet.range(Task.CARD_AT_CHECKOUT, Task.RETURNED_DEBIT);
 
+    private static final Set<Task> WITH_DEBTS = Set.of(
+            Task.FAILING_REFUND, Task.REFUND_TWICE, Task.DISPUTE, Task.IMMEDIATE_AND_CANCEL, Task.RETURNED_DEBIT);
+
     private static final Set<Task> MANUAL =
             Set.of(Task.CAPTURE, Task.CAPTURE_PART, Task.VOID, Task.CAPTURE_IN_DASHBOARD_AND_CANCEL);
 
     private final ShopClient shop;
     private final SandboxAccount provider;
+    private final CardOperator operator;
     private final Map<String, CardClients.Intent> intents;
     private final Random random;
     private final Task task;
@@ -71,11 +76,13 @@ final class CardClient {
     CardClient(
             ShopClient shop,
             SandboxAccount provider,
+            CardOperator operator,
             Map<String, CardClients.Intent> intents,
             String number,
             Random random) {
         this.shop = shop;
         this.provider = provider;
+        this.operator = operator;
         this.intents = intents;
         this.random = random;
         this.task = Task.values()[random.nextInt(Task.values().length)];
@@ -100,7 +107,7 @@ final class CardClient {
             return;
         }
         page = url.substring(url.lastIndexOf('/') + 1);
-        intend(terms.amount(), 0);
+        intend(terms.amount(), 0, 0);
         switch (task) {
             case PAY, CARD_AT_CHECKOUT -> pay(TestCard.PAYS);
             case SECOND_CARD -> {
@@ -129,6 +136,7 @@ final class CardClient {
             case SLOW_REFUND -> refund(TestCard.SLOW_REFUND, unitPrice);
             case FAILING_REFUND -> failRefund();
             case REFUND_IN_DASHBOARD -> refundInDashboard();
+            case REFUND_TWICE -> refundTwice();
             case DISPUTE -> dispute();
             case IMMEDIATE -> {
                 provider.pay(page, TestMethod.IDEAL);
@@ -142,6 +150,10 @@ final class CardClient {
             case FAILING_DEBIT -> debit(false);
             case CANCELED_DEBIT -> debit(random.nextBoolean());
             case RETURNED_DEBIT -> returnDebit();
+        }
+        if (WITH_DEBTS.contains(task)) {
+            pause();
+            operator.decideAny(orderId, random);
         }
     }
 
@@ -175,7 +187,7 @@ final class CardClient {
 
     /** A refused capture returns the order to AUTHORIZED. */
     private void capture(long amount, List<Map<String, ?>> lines) {
-        intend(amount, 0);
+        intend(amount, 0, 0);
         provider.pay(page, TestCard.PAYS);
         for (int attempt = 1; attempt <= CAPTURE_ATTEMPTS && awaitAuthorized(); attempt++) {
             String number = "c-" + attempt;
@@ -199,7 +211,7 @@ final class CardClient {
         if (!pay(card)) {
             return false;
         }
-        intend(terms.amount(), 1);
+        intend(terms.amount(), 1, amount);
         shop.refund(orderId, "r-1", amount, terms.sku(), random.nextInt(2));
         return true;
     }
@@ -214,8 +226,17 @@ final class CardClient {
     /** Of the same amount as an open refund, with which it must not be confused. */
     private void refundInDashboard() {
         if (refund(TestCard.PAYS, unitPrice / 2)) {
-            intend(terms.amount(), 2);
+            intend(terms.amount(), 2, unitPrice / 2 * 2);
             provider.refund(page, unitPrice / 2);
+        }
+    }
+
+    /** Staff refund in the dashboard, where it stays pending. An operator, who saw the order before that, refunds the same again. */
+    private void refundTwice() {
+        if (pay(TestCard.SLOW_REFUND)) {
+            intend(terms.amount(), 1, unitPrice / 2);
+            provider.refund(page, unitPrice / 2);
+            operator.refund(orderId, unitPrice / 2);
         }
     }
 
@@ -250,15 +271,15 @@ final class CardClient {
 
     private void returnDebit() {
         if (debit(true)) {
-            intend(terms.amount(), 1);
+            intend(terms.amount(), 1, unitPrice);
             shop.refund(orderId, "r-1", unitPrice, terms.sku(), 0);
             pause();
             provider.returnDebit(page);
         }
     }
 
-    private void intend(long capture, int refunds) {
-        intents.put(orderId, new CardClients.Intent(page, capture, refunds));
+    private void intend(long capture, int refunds, long granted) {
+        intents.put(orderId, new CardClients.Intent(page, capture, refunds, granted));
     }
 
     private void pause() {

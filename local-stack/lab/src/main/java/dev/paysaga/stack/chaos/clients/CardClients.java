@@ -25,8 +25,9 @@ public final class CardClients {
      * @param page the session id of the page that the payer was sent to
      * @param capture minor units to capture
      * @param refunds how many refunds were requested, including those in the dashboard
+     * @param granted minor units that the payer of a paid order is meant to get back through them
      */
-    public record Intent(String page, long capture, int refunds) {}
+    public record Intent(String page, long capture, int refunds, long granted) {}
 
     private final PaymentSystem system;
     private final Services services;
@@ -46,6 +47,7 @@ public final class CardClients {
         for (String merchant : merchants) {
             SandboxConnection connection = SandboxConnection.connect(system, merchant);
             connection.account().failRandomly(seeds.nextLong(), faultShare);
+            connection.account().slowRefunds(true);
             connections.put(merchant, connection);
         }
     }
@@ -53,7 +55,7 @@ public final class CardClients {
     void serve(ShopClient shop, String number, Random random) {
         SandboxAccount provider =
                 Objects.requireNonNull(connections.get(shop.merchantId())).account();
-        new CardClient(shop, provider, intents, number, random).run();
+        new CardClient(shop, provider, new CardOperator(services), intents, number, random).run();
     }
 
     /** Ends the provider's faults, and lets it finish its pending work. */

@@ -16,14 +16,15 @@ record CardAudit(
         List<Books.Entry> provider,
         Map<String, Ledger> ledger,
         Map<String, Order> orders,
-        Map<String, CardClients.Intent> intents) {
+        Map<String, CardClients.Intent> intents,
+        Map<String, List<PayerAudit.Debt>> debts) {
 
     /** The transfers of one order, net of reversals. */
     record Ledger(long captured, long refunded, long withdrawn, long suspended) {
         static final Ledger EMPTY = new Ledger(0, 0, 0, 0);
     }
 
-    record Order(String merchant, int state, long captured, long refunded) {}
+    record Order(String merchant, int state, long captured, long refunded, long largestRefund) {}
 
     List<Difference> differences() {
         Map<String, List<Books.Entry>> pages =
@@ -39,7 +40,7 @@ record CardAudit(
     private List<Difference> differences(String id, List<Books.Entry> pages) {
         Ledger posted = ledger.getOrDefault(id, Ledger.EMPTY);
         Order order = orders.get(id);
-        CardClients.Intent intent = intents.getOrDefault(id, new CardClients.Intent("", 0, 0));
+        CardClients.Intent intent = intents.getOrDefault(id, new CardClients.Intent("", 0, 0, 0));
         long captured = sum(pages, Books.Entry::captured);
         long refunded = sum(pages, Books.Entry::refunded);
 
@@ -65,9 +66,16 @@ record CardAudit(
         } else if (captured != refunded + posted.suspended()) {
             rules.add("unpaid-order-charged");
         }
+        List<PayerAudit.Debt> ofPayer = debts.getOrDefault(id, List.of());
+        if (order != null
+                && new PayerAudit(pages, order.state() == PromiseAudit.CANCELED, intent, order.largestRefund(), ofPayer)
+                                .brokenRule()
+                        instanceof String rule) {
+            rules.add(rule);
+        }
         return rules.stream()
-                .map(rule ->
-                        new Difference(rule, id, "provider %s, %s, %s, %s".formatted(pages, posted, order, intent)))
+                .map(rule -> new Difference(
+                        rule, id, "provider %s, %s, %s, %s, %s".formatted(pages, posted, order, intent, ofPayer)))
                 .toList();
     }
 

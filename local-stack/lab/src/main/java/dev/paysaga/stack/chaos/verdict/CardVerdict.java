@@ -18,9 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 
 /**
  * Lets the card payments of a run settle, and audits them.
@@ -45,11 +43,23 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                    sum(amount * sign) filter (where kind = 'CHARGE'),
                    -sum(amount * sign) filter (where kind in ('REFUND', 'REFUND_REVERSAL')),
                    -sum(amount * sign) filter (where kind in ('CHARGEBACK', 'CHARGEBACK_REVERSAL')),
-                   sum(amount) filter (where kind = 'SUSPEND')
+                   sum(case when kind = 'SUSPEND' then amount when kind = 'RETURN' and refund_no is not null then -amount end)
               from transfers,
                    lateral (select (debit_account like '~/CLEARING-%')::int - (credit_account like '~/CLEARING-%')::int as sign) side
              where order_id in (select order_id from payments where card and merchant_id like ?)
              group by order_id
+            """;
+
+    private static final String DEBTS = """
+            select aggregate_id, case when kind in ('REFUND_SUSPENDED', 'REFUND_OWED') then s.amount else -s.amount end, action
+            from work_orders w join work_order_subjects s on s.work_order_id = w.id
+            where kind in ('REFUND_SUSPENDED', 'REFUND_OWED', 'CHARGED_BACK', 'REPAID_TWICE') and merchant_id like ?
+            """;
+
+    private static final String ORDERS = """
+            select order_id, merchant_id, state, captured_amount, refunded_amount,
+                   (select max(amount) from refunds r where r.order_id = o.order_id)
+            from orders o where payment is not null and merchant_id like ?
             """;
 
     /** Waits until there is no difference, up to a time limit. account-service must find each change itself, except for {@link UnknownRefunds}. */
@@ -116,6 +126,12 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                         .filter(transaction -> transaction.category().equals("charge_failure"))
                         .count());
         counts.put("  refunds given up as unknown", unknown.count());
+        counts.put(
+                "  debts that staff decided about",
+                audit.debts().values().stream()
+                        .flatMap(List::stream)
+                        .filter(debt -> "PAY_OUT".equals(debt.action()) || "WRITE_OFF".equals(debt.action()))
+                        .count());
         counts.put("  cents captured", sum(audit.provider(), Books.Entry::captured));
         counts.put("  cents refunded", sum(audit.provider(), Books.Entry::refunded));
         counts.put("  cents charged back", sum(audit.provider(), Books.Entry::withdrawn));
@@ -124,15 +140,6 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                 "  net cents in the ledger",
                 sum(audit.ledger().values(), posted -> posted.captured() - posted.refunded() - posted.withdrawn()));
         return audit.differences();
-    }
-
-    /** The ids of the orders for which the provider has returned more than it captured. */
-    public Set<String> repaidTwice() {
-        return clients.accounts().stream()
-                .flatMap(account -> account.books().payments().stream())
-                .filter(payment -> payment.refunded() + payment.withdrawn() > payment.captured())
-                .map(payment -> String.valueOf(payment.orderId()))
-                .collect(Collectors.toSet());
     }
 
     /** Imports each merchant's statements. Call it last, since it adds a payout and a fee to the provider's books. */
@@ -146,6 +153,7 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
 
     private CardAudit read() throws SQLException {
         var ledger = new HashMap<String, CardAudit.Ledger>();
+        var debts = new HashMap<String, List<PayerAudit.Debt>>();
         var orders = new HashMap<String, CardAudit.Order>();
         try (Connection account = databases.connect("account");
                 Connection order = databases.connect("order")) {
@@ -158,15 +166,22 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                             new CardAudit.Ledger(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5))));
             Sql.each(
                     order,
-                    "select order_id, merchant_id, state, captured_amount, refunded_amount from orders where payment is not null and merchant_id like ?",
+                    ORDERS,
                     List.of(merchants + "%"),
                     row -> orders.put(
                             row.getString(1),
-                            new CardAudit.Order(row.getString(2), row.getInt(3), row.getLong(4), row.getLong(5))));
+                            new CardAudit.Order(
+                                    row.getString(2), row.getInt(3), row.getLong(4), row.getLong(5), row.getLong(6))));
+            Sql.each(
+                    account,
+                    DEBTS,
+                    List.of(merchants + "%"),
+                    row -> debts.computeIfAbsent(row.getString(1), id -> new ArrayList<>())
+                            .add(new PayerAudit.Debt(row.getLong(2), row.getString(3))));
         }
         List<Books.Entry> provider = clients.accounts().stream()
                 .flatMap(account -> account.books().payments().stream())
                 .toList();
-        return new CardAudit(provider, ledger, orders, clients.intents());
+        return new CardAudit(provider, ledger, orders, clients.intents(), debts);
     }
 }

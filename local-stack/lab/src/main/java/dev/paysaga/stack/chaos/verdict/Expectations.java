@@ -12,10 +12,9 @@ import java.util.Set;
  * Decides which open work orders and differences follow from what the run's clients and failovers did.
  *
  * @param orders the run's orders by id
- * @param repaidTwice the ids of the orders for which the provider has returned more than it captured
  * @param failedOver the services whose database has failed over
  */
-record Expectations(Map<String, Terms> orders, Set<String> repaidTwice, Set<String> failedOver, RecordedLosses losses) {
+record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedLosses losses) {
 
     /** The differences that a recorded loss explains, and that the console has reported to the operators. */
     List<Difference> tolerated(List<Difference> books, OpenWorkOrders open) {
@@ -32,10 +31,10 @@ record Expectations(Map<String, Terms> orders, Set<String> repaidTwice, Set<Stri
     private boolean isExpected(WorkOrder workOrder) {
         Terms order = orders.get(workOrder.aggregateId());
         return switch (workOrder.kind()) {
-            // The provider's faults can fail any card refund. CardAudit checks that it was not paid.
+            // PayerAudit checks the amount of each debt about a card order.
             case "REFUND_SUSPENDED" ->
                 order != null && (order.byCard() || workOrder.refundNo().equals(ClientLoad.LATE));
-            case "REPAID_TWICE" -> repaidTwice.contains(workOrder.aggregateId());
+            case "REFUND_OWED", "CHARGED_BACK", "REPAID_TWICE" -> order != null && order.byCard();
             case "REQUESTS_LOST" -> failedOver.contains(workOrder.service());
             case "MISSING_AFTER_RECOVERY" ->
                 order != null

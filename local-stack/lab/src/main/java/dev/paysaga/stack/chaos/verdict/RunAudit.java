@@ -90,12 +90,10 @@ public final class RunAudit {
      * Compares the open work orders with what the run explains. Call {@link #broken} first.
      *
      * @param books the differences that reconciliation has found
-     * @param repaidTwice the ids of the orders for which the provider has returned more than it captured
      * @param counts receives the totals for the report
      */
-    public Outcome workOrders(List<Difference> books, Set<String> repaidTwice, Map<String, Long> counts)
-            throws SQLException {
-        var expectations = new Expectations(orders, repaidTwice, failedOver(), losses);
+    public Outcome workOrders(List<Difference> books, Map<String, Long> counts) throws SQLException {
+        var expectations = new Expectations(orders, failedOver(), losses);
         OpenWorkOrders open = open();
         for (int i = 0; i < RECONCILIATIONS && consoleLags(expectations, books, open); i++) {
             services.post(Databases.CONSOLE, "/v1/reconciliations", "{}", token);

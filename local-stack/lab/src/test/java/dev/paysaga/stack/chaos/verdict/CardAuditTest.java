@@ -46,17 +46,19 @@ class CardAuditTest {
         var audit = new CardAudit(
                 List.of(CAPTURED),
                 Map.of("o", new CardAudit.Ledger(captured, refunded, withdrawn, suspended)),
-                Map.of("o", new CardAudit.Order("m", state, orderCaptured, orderRefunded)),
-                Map.of("o", new CardClients.Intent("shown", capture, refunds)));
+                Map.of("o", new CardAudit.Order("m", state, orderCaptured, orderRefunded, 200)),
+                Map.of("o", new CardClients.Intent("shown", capture, refunds, 200)),
+                Map.of("o", List.of(new PayerAudit.Debt(state == 51 ? 400 : -100, null))));
 
         assertThat(rules(audit)).isEqualTo(expected);
     }
 
     @Test
     void money_that_only_one_side_knows_is_a_difference() {
-        assertThat(rules(new CardAudit(List.of(CAPTURED), Map.of(), Map.of(), Map.of())))
+        assertThat(rules(new CardAudit(List.of(CAPTURED), Map.of(), Map.of(), Map.of(), Map.of())))
                 .contains("ledger-differs-from-provider");
-        assertThat(rules(new CardAudit(List.of(), Map.of("o", new CardAudit.Ledger(1, 0, 0, 0)), Map.of(), Map.of())))
+        assertThat(rules(new CardAudit(
+                        List.of(), Map.of("o", new CardAudit.Ledger(1, 0, 0, 0)), Map.of(), Map.of(), Map.of())))
                 .isEqualTo("ledger-differs-from-provider");
     }
 
@@ -72,8 +74,9 @@ class CardAuditTest {
         var audit = new CardAudit(
                 List.of(new Books.Entry(page, "o", status, "EUR", 1000, 0, 0, 0, 0, 0)),
                 Map.of(),
-                Map.of("o", new CardAudit.Order("m", 51, 0, 0)),
-                Map.of("o", new CardClients.Intent("shown", 1000, 0)));
+                Map.of("o", new CardAudit.Order("m", 51, 0, 0, 0)),
+                Map.of("o", new CardClients.Intent("shown", 1000, 0, 0)),
+                Map.of());
 
         assertThat(rules(audit)).isEqualTo(expected);
     }

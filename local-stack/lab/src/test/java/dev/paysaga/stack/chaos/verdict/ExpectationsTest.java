@@ -25,7 +25,6 @@ final class ExpectationsTest {
                     "bob-rice", order("bob", "rice"),
                     "card", order("", "rice"),
                     "returned", order("", "rice")),
-            Set.of("returned"),
             Set.of("account", "inventory"),
             new RecordedLosses(
                     List.of(),
@@ -68,7 +67,7 @@ final class ExpectationsTest {
             account,   REFUND_SUSPENDED,       card,     r-1,  true
             account,   REFUND_SUSPENDED,       unknown,  late, false
             account,   REPAID_TWICE,           returned, '',   true
-            account,   REPAID_TWICE,           card,     '',   false
+            account,   REPAID_TWICE,           bob-rice,     '',   false
             account,   REQUESTS_LOST,          x,        '',   true
             order,     REQUESTS_LOST,          x,        '',   false
             account,   MISSING_AFTER_RECOVERY, ada-tea,  '',   true
