@@ -11,8 +11,10 @@ import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
+import dev.paysaga.sandbox.TestMethod;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
+import dev.paysaga.stack.client.Services;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -250,9 +253,65 @@ class CardFlowsIT {
         accepted(shop.refund(1000));
         shop.awaitSettled("REFUNDED", 0, "CHARGE", "REFUND");
         provider.failRefund(shop.page);
+        shop.awaitPayerBalance(1000, 0, 1000);
+        shop.resolve("REFUND_OWED", "WRITE_OFF");
+        shop.awaitPayerBalance(1000, 0, 0);
 
         shop.awaitSettled("PAID", 1000, "CHARGE", "REFUND", "REFUND_REVERSAL");
         shop.awaitOneWebhook("order.refund_failed");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void a_failed_refund_that_staff_paid_elsewhere_cannot_be_paid_again() {
+        shop.placeCheckout();
+        provider.pay(shop.awaitPage(), TestMethod.IDEAL_NO_REFUND);
+        shop.awaitStatus("PAID");
+        accepted(shop.refund(600));
+
+        shop.resolve("REFUND_OWED", "PAY_OUT");
+
+        shop.awaitPayerBalance(1000, 600, 0);
+        shop.awaitOneWebhook("order.balance_changed");
+        assertThat(shop.refund(401).status()).isEqualTo(422);
+        assertThat(shop.balance()).isEqualTo(400);
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void a_canceled_order_shows_that_its_payer_was_charged() {
+        provider.callbacks(CallbackMode.HELD);
+        shop.placeCheckout();
+        provider.pay(shop.awaitPage(), TestMethod.IDEAL_NO_REFUND);
+        accepted(shop.cancel());
+
+        shop.awaitStatus("CANCELED");
+        shop.awaitPayerBalance(1000, 0, 1000);
+        shop.resolve("REFUND_SUSPENDED", "PAY_OUT");
+        shop.awaitPayerBalance(1000, 1000, 0);
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void an_operator_does_not_repeat_a_pending_dashboard_refund_whose_callback_is_late() {
+        shop.place("AUTOMATIC");
+        shop.pay(TestCard.SLOW_REFUND);
+        shop.awaitStatus("PAID");
+        shop.awaitIdle();
+        provider.callbacks(CallbackMode.HELD);
+        provider.refund(shop.page, 400);
+
+        accepted(CardShop.SERVICES.post(
+                "order",
+                "/v1/orders/" + shop.orderId + "/refunds",
+                Services.json(Map.of("refundNo", "console-1", "amount", 400)),
+                CardShop.SERVICES.token(null, List.of("ops"))));
+
+        shop.awaitOneWebhook("order.refund_failed");
+        shop.awaitPayerBalance(1000, 0, 400);
+        provider.callbacks(CallbackMode.NORMAL);
+        provider.advance(Duration.ofMinutes(2));
+        shop.awaitSettled("PARTIALLY_REFUNDED", 600, "CHARGE", "REFUND");
     }
 
     @Test
@@ -273,10 +332,11 @@ class CardFlowsIT {
         shop.awaitSettled("PARTIALLY_REFUNDED", 700, "CHARGE", "REFUND");
         provider.dispute(shop.page, 1000);
         shop.awaitOneWebhook("payment.disputed");
-        accepted(shop.refund(100));
-        shop.awaitSettled("PARTIALLY_REFUNDED", -300, "CHARGE", "REFUND", "CHARGEBACK");
-        assertThat(shop.payment().body().path("refunds").findValuesAsText("status"))
-                .containsExactlyInAnyOrder("COMPLETED", "FAILED");
+        assertThat(shop.refund(100).status()).isEqualTo(422);
+        shop.awaitPayerBalance(1000, 1300, -1000);
+        assertThat(shop.workOrders()).containsExactly("REPAID_TWICE OPEN");
+        assertThat(shop.balance()).isEqualTo(-300);
+
         provider.closeDispute(shop.page, true);
 
         shop.awaitSettled("PARTIALLY_REFUNDED", 700, "CHARGE", "REFUND", "CHARGEBACK", "CHARGEBACK_REVERSAL");

@@ -157,6 +157,23 @@ final class CardShop implements AutoCloseable {
                 .toList();
     }
 
+    /** Waits for the order's {@code payerBalance}. */
+    void awaitPayerBalance(long taken, long returned, long owedToPayer) {
+        eventually(() -> assertThat(order().body().path("payerBalance").toString())
+                .isEqualTo("{\"taken\":%d,\"returned\":%d,\"owedToPayer\":%d}", taken, returned, owedToPayer));
+    }
+
+    /** Waits for the only open work order, and resolves it. */
+    void resolve(String kind, String action) {
+        String open = "select id from work_orders where status = 'OPEN' and kind = ? and merchant_id = ?";
+        eventually(() -> assertThat(sql("account", open, kind, merchant.id())).hasSize(1));
+        accepted(SERVICES.post(
+                "account",
+                "/v1/work-orders/" + sql("account", open, kind, merchant.id()).getFirst() + "/resolution",
+                Services.json(Map.of("action", action)),
+                SERVICES.token(null, List.of("ops"))));
+    }
+
     List<String> keys(Operation operation) {
         return provider.traffic().of(operation).stream()
                 .map(request -> request.idempotencyKey())

@@ -266,13 +266,11 @@ final class ServerIT {
                 .isNotEmpty()
                 .allMatch(order -> order.acceptedAt().isAfter(cut));
 
-        assertThat(SERVER.sql(
-                        "account",
-                        "select aggregate_id || ' ' || detail from work_orders" + ofMerchant
-                                + " and kind = 'PROVIDER_MISMATCH'"))
-                .singleElement()
-                .asString()
-                .contains(refunded.id(), refunded.number(), "0.77 EUR");
+        assertThat(api.succeed("/v1/orders/" + refunded.id() + "/refunds/R-1", null)
+                        .path("status")
+                        .asText())
+                .as("the lost refund is adopted")
+                .isEqualTo("COMPLETED");
         api.succeed("/v1/orders/" + refunded.id() + "/refunds", Map.of("refundNo", "R-1", "amount", 77));
         // PAID is 40. The refunded order is the exception.
         await().pollInterval(Duration.ofSeconds(2)).atMost(WAIT).untilAsserted(() -> {
@@ -317,6 +315,24 @@ final class ServerIT {
                     .asString()
                     .contains(order.number(), BigDecimal.valueOf(order.amount(), 2) + " EUR");
         }
+        Map<String, Object> repeated = Map.of(
+                "outTradeNo", lostCards.getFirst().number(),
+                "currency", "EUR",
+                "lines",
+                        List.of(Map.of(
+                                "sku",
+                                "tea",
+                                "quantity",
+                                1,
+                                "unitPrice",
+                                lostCards.getFirst().amount())),
+                "payment", Map.of("method", "CARD", "returnUrl", "https://shop.example/done"));
+        String again = "/v1/orders/"
+                + api.succeed("/v1/orders", repeated).path("orderId").asText();
+        await().atMost(WAIT)
+                .until(() -> api.succeed(again, null).path("status").asText().equals("CANCELED"));
+        assertThat(api.succeed(again, null).path("reason").asText()).isEqualTo("ALREADY_PAID");
+        assertThat(load.provider.books().payments()).hasSameSizeAs(payments);
         String spans = "select detail from work_orders where kind = 'REQUESTS_LOST' and opened_at > '" + backupAt + "'";
         assertThat(List.of("order", "inventory", "account", "notification", "console").stream()
                         .flatMap(service -> SERVER.sql(service, spans).stream()))
