@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The decisions of account-service's worker. Tests override one to remove a safeguard. The clock stands still, and calls age instead. */
@@ -65,7 +64,7 @@ class CardWorker {
 
     LostNumber number(@Nullable LostPage lost) {
         LostNumber known = lost == null ? LostNumber.FREE : lost.known();
-        return LostNumber.of(known != null, Stream.ofNullable(known).toList());
+        return LostNumber.of(known != null, known == null ? List.of() : List.of(known));
     }
 
     /** In the service, {@code DecisionInquiries} does that. */
