@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields of Paysaga's order that the shop uses. Amounts are in minor units.
  *
- * @param detail why the order was canceled
+ * @param reason why the order was canceled
+ * @param detail the same in words
  * @param version grows with each change
  * @param nextAction null unless the customer can pay on the provider's page now
  * @param atRisk whether a fraud review or a dispute speaks against shipping
@@ -20,6 +21,7 @@ public record Order(
         UUID orderId,
         String outTradeNo,
         String status,
+        @Nullable String reason,
         @Nullable String detail,
         String currency,
         long amount,
@@ -51,7 +53,12 @@ public record Order(
 
     /** Only then may the customer pay for its items again. While it is CANCELING, its payment can still be processing. */
     public boolean isCanceled() {
-        return status.equals("CANCELED");
+        return status.equals("CANCELED") && !wasPaidBefore();
+    }
+
+    /** A restore has lost the payment of an earlier order with this number. Staff have a work order for it. */
+    public boolean wasPaidBefore() {
+        return "ALREADY_PAID".equals(reason);
     }
 
     /**
@@ -69,7 +76,8 @@ public record Order(
             case "PROCESSING" -> "Your payment is processing";
             case "PAID" -> mayShip() ? "Paid. Thank you!" : "We are checking your payment before we ship";
             case "CANCELING" -> "This order is being canceled";
-            case "CANCELED" -> "This order was canceled";
+            case "CANCELED" ->
+                wasPaidBefore() ? "You have already paid. Please do not pay again" : "This order was canceled";
             case "REFUNDING" -> "Your refund is in progress";
             case "PARTIALLY_REFUNDED" -> "Partially refunded";
             case "REFUNDED" -> "Refunded";

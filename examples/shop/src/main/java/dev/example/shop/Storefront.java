@@ -42,7 +42,7 @@ final class Storefront {
                 basket = basket.with(ordered.get());
                 exchange.setCookie(BASKET, basket.text());
             }
-            if (order != null && (order.isCanceled() || order.capturedAmount() > 0)) {
+            if (order != null && (order.isCanceled() || order.wasPaidBefore() || order.capturedAmount() > 0)) {
                 exchange.setCookie(ORDERED, "");
                 ordered = Optional.empty();
             }

@@ -179,12 +179,14 @@ class ShopTest {
             PROCESSING,     '',             do not pay again,         false,  false,   ordered
             CANCELING,      '',             you will get a refund,    false,  false,   ordered
             CANCELED,       &returned=true, Back to your basket,      false,  false,   back
+            ALREADY_PAID,   '',             You have already paid,    false,  false,   sold
             PAID,           &returned=true, Thank you,                false,  false,   sold
             """)
     void the_basket_returns_only_when_its_payment_can_no_longer_succeed(
             String status, String query, String text, boolean offers, boolean cancels, String basket) throws Exception {
         String action = status.equals("STOCK_RESERVED") ? "{\"url\": \"https://pay.example/1\"}" : "null";
-        orders = ORDERS.replace("PARTIALLY_REFUNDED", status)
+        orders = ORDERS.replace(
+                        "PARTIALLY_REFUNDED", status.replace("ALREADY_PAID", "CANCELED\", \"reason\": \"ALREADY_PAID"))
                 .replace("\"newField\": 1", "\"nextAction\": " + action)
                 .replace("\"capturedAmount\": 1500", "\"capturedAmount\": " + (status.equals("PAID") ? 1500 : 0));
         String cookies =

@@ -1,5 +1,6 @@
 package dev.paysaga.order.api;
 
+import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.store.OrderQueries;
 import dev.paysaga.order.store.StoredOrder;
 import dev.paysaga.saga.web.Addresses;
@@ -130,7 +131,7 @@ final class PreferWaitFilter extends OncePerRequestFilter {
     private static Problem problem(OrderView order, String reason) {
         String detail = Objects.requireNonNull(order.detail()) + " This is the final outcome of order "
                 + order.outTradeNo() + ", placed at " + order.createdAt().truncatedTo(ChronoUnit.SECONDS)
-                + ". To try again, use a new outTradeNo.";
+                + (reason.equals(Cancellation.ALREADY_PAID) ? "." : ". To try again, use a new outTradeNo.");
         Problem problem = switch (reason) {
             case "OUT_OF_STOCK", "UNKNOWN_SKU" -> Problem.of(HttpStatus.CONFLICT, "out-of-stock", detail);
             case "INSUFFICIENT_FUNDS",

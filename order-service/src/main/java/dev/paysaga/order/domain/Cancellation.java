@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes to the merchant why an order was canceled, and names what was missing. */
 public final class Cancellation {
 
-    static final String ALREADY_PAID = "ALREADY_PAID";
+    public static final String ALREADY_PAID = "ALREADY_PAID";
 
     private Cancellation() {}
 
