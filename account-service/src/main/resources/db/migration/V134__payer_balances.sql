@@ -1,24 +1,28 @@
 alter table payments add column order_no text;
 
--- A LostNumber: whether a new payment with this order number may get a page. Known pages are checked again, and open ones closed.
+-- A LostNumber: whether a new payment with this order number may get a page.
 alter table lost_payments add column number text not null default 'UNDECIDED';
-update lost_payments set due_at = now(), number = case when work_order_id is null then number else 'PAID' end;
 create index lost_payments_number on lost_payments (order_no);
 
-insert into work_order_subjects (work_order_id, order_id, out_trade_no)
-select work_order_id, order_id, order_no from lost_payments where work_order_id is not null
-on conflict do nothing;
+-- Whether the page names no provider account, so that it may be another merchant's.
+alter table lost_payments add column untagged boolean not null default true;
 
--- One inquiry tells the order about a canceled payment's money or a pending dashboard refund, and updates work orders about debts.
-update card_payments c set due_at = least(due_at, now())
-from payments p
-where p.order_id = c.order_id and c.provider_account_id is not null and (c.card ->> 'captured')::bigint > 0
-  and (p.reason is not null or jsonb_exists_any(c.card -> 'facts', array['CANCELED', 'REPAID_TWICE']) or c.due_at is not null);
+-- A restored snapshot of the server looks like a restart. So the provider's newest pages are searched after each start of the server.
+alter table provider_accounts
+    add column searched_start timestamptz not null default pg_postmaster_start_time(),
+    add column searched_at    timestamptz not null default now();
 
-insert into work_order_subjects (work_order_id, order_id, out_trade_no, currency, amount)
-select w.id, p.order_id, substr(c.card ->> 'description', 7), p.currency,
-       case when w.kind not in ('REPAID_TWICE', 'REFUND_UNKNOWN') then coalesce(w.amount, p.amount) end
-from work_orders w join payments p on p.order_id = w.aggregate_id left join card_payments c using (order_id)
-where w.status = 'OPEN'
-  and w.kind in ('CAPTURE_SUSPENDED', 'REFUND_SUSPENDED', 'HOLD_UNDECIDED', 'REFUND_UNKNOWN', 'PROVIDER_MISMATCH', 'REPAID_TWICE')
-on conflict do nothing;
+-- Set until a current replica has inquired about the payment. One of release 0.4.0 clears only due_at.
+alter table card_payments add column balance_stale boolean not null default false;
+
+-- A replica of release 0.4.0 rewrites a card without the parts that it does not know. No later release removes these two.
+create function keep_card_balance() returns trigger language plpgsql as $$
+begin
+    new.card := new.card || (select jsonb_object_agg(key, value) from jsonb_each(old.card) where key in ('promises', 'published', 'debt'));
+    new.balance_stale := true;
+    return new;
+end $$;
+
+create trigger keep_card_balance before update of card on card_payments for each row
+when (jsonb_exists_any(old.card, array['published', 'debt']) and not jsonb_exists_any(new.card, array['published', 'debt']))
+execute function keep_card_balance();

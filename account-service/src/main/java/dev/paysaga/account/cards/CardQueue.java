@@ -61,7 +61,8 @@ final class CardQueue {
                 retries = case when e.retry then retries + 1 else 0 end,
                 due_at = case when p.hints = e.hints and hinted <= shown then now() + e.pause * interval '1 millisecond'
                               else now() end,
-                inquired_at = case when e.inquired then now() else inquired_at end
+                inquired_at = case when e.inquired then now() else inquired_at end,
+                balance_stale = balance_stale and not e.inquired
             from unnest({arrays}) as e ({columns})
             where p.order_id = any(?) and p.order_id = e.order_id and p.turn = e.turn
             """)
@@ -105,7 +106,7 @@ final class CardQueue {
      * What a turn reads under its lock. Every start of the server counts as a restore, since a copy of its files looks the same.
      *
      * @param pagesRefused whether the provider has refused the account's last page
-     * @param searched whether the account's pages were listed since the last restore of all services
+     * @param searched whether the account's pages were listed since the last restore of all services, and since the server's start
      * @param lostPages the pages with this order's number that a restore has lost, while this payment has none
      * @param ownLostPages the ids of this order's own lost pages that may have money, while this payment has none
      */
@@ -184,12 +185,15 @@ final class CardQueue {
                         select turn, hints, clock_timestamp(),
                                greatest(pg_postmaster_start_time(), (select max(restored_at) from database_restores)),
                                key_checked_at is not null, key_rejected, refused_pages > 0,
-                               not exists (select from backup_restores where restored_at > searched_restore), array(%s),
+                               %s and not exists (select from backup_restores where restored_at > searched_restore), array(%s),
                                array(select page from lost_payments l where p.card -> 'page' = 'null' and l.order_id = p.order_id and number <> %s)
                         from card_payments p left join provider_accounts using (provider_account_id)
                         where order_id = any(?) and turn = any(?) and (select require_recovered(true))
                         order by order_id for update of p
-                        """.formatted(LostPaymentStore.PAGES_WITH_NUMBER, SqlConstants.text(LostNumber.FREE)),
+                        """.formatted(
+                                        LostPaymentStore.START_SEARCHED,
+                                        LostPaymentStore.PAGES_WITH_NUMBER,
+                                        SqlConstants.text(LostNumber.FREE)),
                         column(claims, UUID[]::new, Claim::orderId),
                         column(claims, UUID[]::new, Claim::turn))
                 .map(rows -> rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
@@ -225,6 +229,15 @@ final class CardQueue {
                 .update();
         jdbc.sql("update provider_accounts set changes_due_at = now(), lease = null, leased_until = null")
                 .update();
+    }
+
+    /** Has the payments inquired about whose balance a replica of release 0.4.0 has not kept up. */
+    void scheduleStaleBalances() {
+        jdbc.sql("""
+                update card_payments set due_at = now(), routine = true where order_id = any(array(
+                    select order_id from card_payments where balance_stale and coalesce(due_at > now() + interval '5 minutes', true)
+                      and retries = 0 and inquire_first is not null for update skip locked))
+                """).update();
     }
 
     /** Forgets events after the three days for which Stripe repeats a callback. */

@@ -31,14 +31,23 @@ final class LostPaymentStore {
     private static final String REPLAYED =
             "exists (select from provider_calls c where c.order_id = l.order_id and kind = 'START' and open and generation = 0)";
 
+    /** Lost pages {@code l} with their possible {@code owner}. Merchants can share a provider's account, and a page without a tag names none of them. */
+    private static final String OWNED = """
+            lost_payments l join provider_accounts finder using (provider_account_id)
+            join provider_accounts owner on owner.provider_account_id = finder.provider_account_id
+                or l.untagged and (owner.provider, owner.external_id) = (finder.provider, finder.external_id)""";
+
     /** A subquery for a row {@code p} of {@code card_payments}: the states of the lost pages that have its order's number. */
     static final String PAGES_WITH_NUMBER =
             """
-            select l.number from lost_payments l join provider_accounts owner using (provider_account_id)
+            select l.number from %s
             where p.card -> 'page' = 'null' and l.order_no = substr(p.card ->> 'description', %d)
               and owner.merchant_id = (select merchant_id from payments own where own.order_id = p.order_id)
               and not exists (select from provider_references where reference = l.page)
-              and not (l.order_id = p.order_id and %s)""".formatted(ProviderCall.Start.describe("").length() + 1, REPLAYED);
+              and not (l.order_id = p.order_id and %s)""".formatted(OWNED, ProviderCall.Start.describe("").length() + 1, REPLAYED);
+
+    /** Whether the pages of a row of {@code provider_accounts} were searched since the database server started. */
+    static final String START_SEARCHED = "searched_start = pg_postmaster_start_time()";
 
     private final JdbcClient jdbc;
 
@@ -52,7 +61,6 @@ final class LostPaymentStore {
      * @param dueAt a hint changes it, which voids the result of a running check
      * @param known whether a payment has this page now
      * @param expected whether a payment may still get it
-     * @param repeated whether a later payment with the same order number has taken money
      */
     record Check(
             String page,
@@ -62,8 +70,7 @@ final class LostPaymentStore {
             @Nullable UUID workOrderId,
             Instant dueAt,
             boolean known,
-            boolean expected,
-            boolean repeated) {}
+            boolean expected) {}
 
     List<Restore> unsearched(UUID account) {
         return jdbc.sql("""
@@ -99,14 +106,15 @@ final class LostPaymentStore {
     /** The minute lets the other services publish their outboxes again. */
     void add(UUID account, Restore restore, OrderPage page) {
         jdbc.sql("""
-                insert into lost_payments (page, provider_account_id, order_id, order_no, wait_until)
-                values (?, ?, ?, ?, case when ? then now() + interval '1 minute' end) on conflict do nothing
+                insert into lost_payments (page, provider_account_id, order_id, order_no, untagged, wait_until)
+                values (?, ?, ?, ?, ?, case when ? then now() + interval '1 minute' end) on conflict do nothing
                 """)
                 .params(
                         page.reference(),
                         account,
                         page.orderId(),
                         StorableText.of(page.orderNo()),
+                        page.tag() == null,
                         EventIds.time(page.orderId())
                                 < restore.backupAt().plus(CLOCKS).toEpochMilli())
                 .update();
@@ -134,6 +142,50 @@ final class LostPaymentStore {
                 .update();
     }
 
+    /**
+     * A start of the database server, which may have been a restore that nobody has recorded.
+     *
+     * @param since the time of the previous search
+     */
+    record ServerStart(Instant at, Instant since, Instant now) {}
+
+    Optional<ServerStart> unsearchedStart(UUID account) {
+        return jdbc.sql("select pg_postmaster_start_time() as at, searched_at as since, now() from provider_accounts"
+                        + " where provider_account_id = ? and not " + START_SEARCHED)
+                .param(account)
+                .query(new SimplePropertyRowMapper<>(ServerStart.class))
+                .optional();
+    }
+
+    /** Whether a payment has one of these pages. */
+    boolean knowsAny(List<OrderPage> pages) {
+        return jdbc.sql("select exists (select from provider_references where reference = any(?))")
+                .param(pages.stream().map(OrderPage::reference).toArray(String[]::new))
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** Adds nothing if the page's order has a page. */
+    void addIfLost(UUID account, OrderPage page) {
+        jdbc.sql("""
+                insert into lost_payments (page, provider_account_id, order_id, order_no, untagged)
+                select ?, ?, order_id, ?, false from (select ?::uuid as order_id) l
+                where not exists (select from card_payments p where p.order_id = l.order_id and card -> 'page' <> 'null')
+                on conflict do nothing
+                """)
+                .params(page.reference(), account, StorableText.of(page.orderNo()), page.orderId())
+                .update();
+    }
+
+    void searched(UUID account, ServerStart start) {
+        jdbc.sql("""
+                update provider_accounts set searched_start = ?, searched_at = ?
+                where provider_account_id = ? and (select require_recovered(true))
+                """)
+                .params(Timestamp.from(start.at()), Timestamp.from(start.now()), account)
+                .update();
+    }
+
     /** Postpones the longest due row, so that it is checked again unless the check ends. */
     Optional<Check> claim(UUID account, Duration pause) {
         return jdbc.sql("""
@@ -143,21 +195,26 @@ final class LostPaymentStore {
                     (select merchant_id from provider_accounts where provider_account_id = :account) as merchant_id,
                     exists (select from provider_references where reference = l.page) as known,
                     %s
-                        or coalesce(wait_until > now(), false) and not exists (select from payments p where p.order_id = l.order_id) as expected,
-                    exists (select from payments p join provider_accounts a using (merchant_id)
-                            where a.provider_account_id = :account and p.order_id >= l.order_id and p.order_no = l.order_no
-                              and p.state = any(:paid)) as repeated
+                        or coalesce(wait_until > now(), false) and not exists (select from payments p where p.order_id = l.order_id) as expected
                 """.formatted(REPLAYED))
-                .param(
-                        "paid",
-                        Stream.of(Payment.Status.values())
-                                .filter(Payment.Status::canMoveMoney)
-                                .map(Payment.Status::code)
-                                .toArray(Integer[]::new))
                 .param("pause", pause.toMillis())
                 .param("account", account)
                 .query(Check.class)
                 .optional();
+    }
+
+    /** Whether a later payment with the same order number has taken money. It reads all payments since the lost one. */
+    boolean isRepeated(Check check) {
+        return jdbc.sql("""
+                select exists (select from payments where order_id >= ? and merchant_id = ? and order_no = ? and state = any(?))
+                """)
+                .params(check.orderId(), check.merchantId(), check.orderNo())
+                .param(Stream.of(Payment.Status.values())
+                        .filter(Payment.Status::canMoveMoney)
+                        .map(Payment.Status::code)
+                        .toArray(Integer[]::new))
+                .query(Boolean.class)
+                .single();
     }
 
     /**
@@ -189,7 +246,7 @@ final class LostPaymentStore {
     boolean isSearching() {
         return jdbc.sql("""
                 select exists (select from backup_restores, provider_accounts where restored_at > searched_restore and active and not key_rejected)
-                    or exists (select from lost_payments where number = ?)
+                    or exists (select from lost_payments join provider_accounts using (provider_account_id) where number = ? and not key_rejected)
                 """)
                 .param(LostNumber.UNDECIDED.name())
                 .query(Boolean.class)
@@ -199,9 +256,9 @@ final class LostPaymentStore {
     /** @param orderNo only this number; null for all */
     Set<OrderNumber> paidNumbers(@Nullable String orderNo) {
         return jdbc.sql("""
-                select merchant_id, order_no from lost_payments join provider_accounts using (provider_account_id)
+                select owner.merchant_id, order_no from %s
                 where number = :paid and (:no::text is null or order_no = :no)
-                """)
+                """.formatted(OWNED))
                 .param("paid", LostNumber.PAID.name())
                 .param("no", orderNo)
                 .query((row, number) -> new OrderNumber(row.getString(1), row.getString(2)))
@@ -214,11 +271,12 @@ final class LostPaymentStore {
         jdbc.sql("delete from lost_payments where page = ?").param(check.page()).update();
     }
 
-    /** Makes the rows due whose order has got its page after all. */
-    void findAdopted() {
+    /** Makes the rows due whose order has got its page after all, or that only a replica of release 0.4.0 has checked. */
+    void scheduleOverlooked() {
         jdbc.sql("""
                 update lost_payments l set due_at = now()
                 where wait_until is not null and checked and exists (select from provider_references where reference = l.page)
-                """).update();
+                   or number = ? and due_at is null
+                """).param(LostNumber.UNDECIDED.name()).update();
     }
 }

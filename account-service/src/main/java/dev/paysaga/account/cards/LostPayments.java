@@ -119,10 +119,11 @@ final class LostPayments {
     }
 
     private void report(Check check, @Nullable Snapshot shown) {
-        var lost = new LostPayment(check.page(), check.orderId(), check.orderNo(), shown, check.repeated());
+        LostNumber number = LostNumber.of(shown);
+        boolean repeated = number == LostNumber.PAID && store.isRepeated(check);
+        var lost = new LostPayment(check.page(), check.orderId(), check.orderNo(), shown, repeated);
         UUID before = check.workOrderId();
         UUID id = shown == null && before != null ? before : lost.isPaid() ? lost.workOrderId() : before;
-        LostNumber number = LostNumber.of(shown);
         Duration pause = number == LostNumber.UNDECIDED
                 ? properties.retryPause(5)
                 : lost.isUndecided(before) ? properties.longestProcessingPause() : null;

@@ -135,7 +135,10 @@ public final class ProviderAccountStore {
                                 row.getTimestamp(6).toInstant(),
                                 row.getBoolean(8),
                                 row.getTimestamp(7).toInstant()),
-                        "select provider, secrets, changes_at, changes_due_at <= now(), key_checked_at, key_check_due_at, now(),"
+                        "select provider, secrets, changes_at, changes_due_at <= now() or not ("
+                                + LostPaymentStore.START_SEARCHED
+                                + " or key_rejected or coalesce(last_error_at > now() - interval '2 seconds', false)),"
+                                + " key_checked_at, key_check_due_at, now(),"
                                 + " next_fetch_at > now() - interval '2 seconds', key_rejected, not key_rejected and exists ("
                                 + "select from lost_payments l where l.provider_account_id = a.provider_account_id and due_at <= now())"
                                 + " from provider_accounts a where provider_account_id = ?"

@@ -1,6 +1,7 @@
 package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.LostPaymentStore.Restore;
+import dev.paysaga.account.cards.LostPaymentStore.ServerStart;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
 import java.time.Duration;
@@ -47,6 +48,9 @@ final class ProviderChanges {
             accounts.listChangesWithin(account.id(), properties.retryPause(5));
             return;
         }
+        if (restores.isEmpty()) {
+            lost.unsearchedStart(account.id()).ifPresent(start -> search(account.id(), start, provider));
+        }
         try {
             String next = null;
             do {
@@ -71,7 +75,9 @@ final class ProviderChanges {
                     PaymentProvider.OrderPages found = read(
                             next,
                             at -> provider.pages(from, restore.restoredAt().plus(OVERLAP), at));
-                    found.pages().forEach(page -> lost.add(account, restore, page));
+                    found.pages().stream()
+                            .filter(page -> page.tag() == null || account.equals(page.tag()))
+                            .forEach(page -> lost.add(account, restore, page));
                     next = found.next();
                 } while (next != null);
                 lost.searched(account, restore);
@@ -80,6 +86,30 @@ final class ProviderChanges {
         } catch (ProviderFailure e) {
             failed(account, "pages", e);
             return false;
+        }
+    }
+
+    /**
+     * Goes back to the first page that the database has, which takes one request after an ordinary restart. Pages without this account's tag
+     * are left alone: another installation may have created them.
+     */
+    private void search(UUID account, ServerStart start, PaymentProvider provider) {
+        try {
+            String next = null;
+            for (boolean more = provider.listsPages(); more; ) {
+                PaymentProvider.OrderPages found = read(
+                        next,
+                        at -> provider.pages(
+                                start.since().minus(OVERLAP), start.now().plus(OVERLAP), at));
+                found.pages().stream()
+                        .filter(page -> account.equals(page.tag()))
+                        .forEach(page -> lost.addIfLost(account, page));
+                next = found.next();
+                more = next != null && !lost.knowsAny(found.pages());
+            }
+            lost.searched(account, start);
+        } catch (ProviderFailure e) {
+            failed(account, "pages", e);
         }
     }
 

@@ -96,7 +96,8 @@ final class ProviderUpkeep {
             refusing.set(row.getLong(4));
         });
         accounts.scheduleOverlookedKeyChecks();
-        lost.findAdopted();
+        queue.scheduleStaleBalances();
+        lost.scheduleOverlooked();
         paidNumbers.refresh();
         queue.purgeEvents(PURGED_PER_RUN);
         int renewed = seal.mayReencrypt() ? accounts.reseal() : 0;

@@ -108,8 +108,20 @@ public interface PaymentProvider {
         }
     }
 
-    /** @param reference with which {@link ProviderCall.Start} was accepted */
-    record OrderPage(String reference, UUID orderId, String orderNo) {}
+    /**
+     * @param reference with which {@link ProviderCall.Start} was accepted
+     * @param tag of that call; null if the page has none. An adapter that returns tags must list the newest pages first
+     */
+    record OrderPage(
+            String reference,
+            UUID orderId,
+            String orderNo,
+            @Nullable UUID tag) {
+
+        public OrderPage(String reference, UUID orderId, String orderNo) {
+            this(reference, orderId, orderNo, null);
+        }
+    }
 
     /** @param next null in the last result */
     record OrderPages(List<OrderPage> pages, @Nullable String next) {}

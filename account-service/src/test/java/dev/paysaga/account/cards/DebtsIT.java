@@ -11,6 +11,7 @@ import dev.paysaga.sandbox.TestMethod;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 
 /** Work orders about debts, and decisions that rely on a payment's balance. */
@@ -42,6 +43,12 @@ class DebtsIT extends CardTestBase {
         assertThat(debts(order)).isEmpty();
         assertThat(merchantBalance()).isEqualTo(700);
         assertLedgerBalances();
+
+        poll(refund(order, "R2", "EUR", 300));
+        eventually(() -> assertThat(payment(order).path("refunds").findValuesAsString("reason"))
+                .contains("REFUNDED_ELSEWHERE"));
+        assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
+        assertThat(debts(order)).isEmpty();
     }
 
     @Test
@@ -86,6 +93,39 @@ class DebtsIT extends CardTestBase {
 
         awaitDebts(order, "REFUND_SUSPENDED T-1 700");
         assertThat(merchantBalance()).isZero();
+
+        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
+        stripe.callbacks(CallbackMode.LOST);
+        stripe.dispute(page(order), 200);
+        resolve(order, "RETURN").expectStatus().isEqualTo(409);
+        assertThat(debts(order)).containsExactly("REFUND_SUSPENDED T-1 500");
+    }
+
+    @Test
+    void a_debt_survives_a_replica_of_the_last_release_that_rewrites_the_card(@Autowired ProviderUpkeep upkeep) {
+        UUID order = paidBy(TestMethod.IDEAL);
+        poll(refund(order, "R1", "EUR", 300));
+        awaitBalance(700);
+        stripe.failRefund(page(order));
+        awaitDebts(order, "REFUND_OWED T-1 300");
+        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
+        stripe.callbacks(CallbackMode.LOST);
+        workers.stop();
+        stripe.refund(page(order), 100);
+
+        jdbc.sql(
+                        "update card_payments set card = card - 'promises' - 'published' - 'debt', due_at = null where order_id = ?")
+                .param(order)
+                .update();
+        upkeep.run();
+        workers.start();
+
+        awaitDebts(order, "REFUND_OWED T-1 200");
+        assertThat(jdbc.sql("select balance_stale from card_payments where order_id = ?")
+                        .param(order)
+                        .query(Boolean.class)
+                        .single())
+                .isFalse();
     }
 
     @Test

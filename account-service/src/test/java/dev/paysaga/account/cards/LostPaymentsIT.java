@@ -19,6 +19,7 @@ import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
+import dev.paysaga.testkit.TestTokens;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -330,6 +331,110 @@ class LostPaymentsIT extends CardTestBase {
     }
 
     @Test
+    void a_restore_that_looks_like_a_restart_is_found_at_the_provider_before_the_next_page() {
+        UUID known = started();
+        workers.stop();
+        Lost paid = opened(newOrder(), providerAccount);
+        Lost open = opened(newOrder(), providerAccount);
+        Lost foreign = opened(newOrder(), UUID.randomUUID());
+        Lost untagged = opened(newOrder());
+        stripe.pay(paid.page(), TestCard.PAYS);
+        UUID paidAgain = newOrder();
+        UUID openAgain = newOrder();
+
+        jdbc.sql(
+                        "update provider_accounts set searched_start = searched_start - interval '1 day' where provider_account_id = ?")
+                .param(providerAccount)
+                .update();
+        poll(repeating(paidAgain, paid.order()), repeating(openAgain, open.order()));
+        workers.start();
+
+        awaitStatus(paidAgain, "FAILED");
+        awaitStatus(openAgain, "AUTHORIZING");
+        assertThat(detail(paid)).contains("holds 10.00 EUR");
+        assertThat(stripe.books().payments())
+                .filteredOn(payment -> payment.status() == Books.Status.OPEN)
+                .extracting(Books.Entry::orderId)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(known, foreign.order(), untagged.order(), openAgain)
+                        .map(UUID::toString)
+                        .toList());
+        assertThat(stripe.traffic().of(Operation.LIST_PAGES)).hasSize(1);
+    }
+
+    @Test
+    void a_page_with_the_tag_of_another_provider_account_is_not_lost() {
+        Lost foreign = opened(newOrder(), UUID.randomUUID());
+        Lost own = opened(newOrder(), providerAccount);
+        Stream.of(foreign, own).forEach(lost -> stripe.pay(lost.page(), TestCard.PAYS));
+
+        restore();
+        awaitAsked();
+
+        assertThat(detail(own)).contains("holds");
+        assertThat(allWorkOrders()).isOne();
+    }
+
+    @Test
+    void a_number_is_free_again_once_its_lost_payment_is_refunded_in_full() {
+        Lost inFull = captured(newOrder());
+        Lost inPart = captured(newOrder());
+        stripe.refund(inFull.page(), 1000);
+        stripe.refund(inPart.page(), 999);
+        UUID allowed = newOrder();
+        UUID refused = newOrder();
+
+        restore();
+        poll(repeating(allowed, inFull.order()), repeating(refused, inPart.order()));
+
+        awaitStatus(allowed, "AUTHORIZING");
+        awaitStatus(refused, "FAILED");
+    }
+
+    @Test
+    void a_number_gets_no_page_if_another_merchant_of_the_same_provider_account_has_found_its_payment() {
+        Lost paid = captured(newOrder());
+        UUID other = UUID.fromString(json(register(TestTokens.token(merchant + "-b", "providers:write"), stripe)
+                        .expectStatus()
+                        .isCreated())
+                .path("providerAccountId")
+                .asString());
+        jdbc.sql("insert into lost_payments (page, provider_account_id, order_id, order_no) values (?, ?, ?, ?)")
+                .params(paid.page(), other, paid.order(), number(paid.order()))
+                .update();
+        UUID again = newOrder();
+
+        restore();
+        poll(repeating(again, paid.order()));
+
+        awaitStatus(again, "FAILED");
+        assertThat(payment(again).path("reason").asString()).isEqualTo("ALREADY_PAID");
+    }
+
+    @Test
+    void an_open_page_that_only_a_replica_of_the_last_release_has_checked_is_closed() {
+        Lost open = opened(newOrder());
+        jdbc.sql("""
+                insert into lost_payments (page, provider_account_id, order_id, order_no, checked, due_at) values (?, ?, ?, 'T', true, null)
+                """).params(open.page(), providerAccount, open.order()).update();
+
+        upkeep.run();
+
+        eventually(() -> assertThat(stripe.books().payments())
+                .extracting(Books.Entry::status)
+                .containsExactly(Books.Status.CLOSED));
+    }
+
+    @Test
+    void a_refund_that_the_last_release_sent_without_its_number_gets_its_outcome_replayed() {
+        Lost paid = captured(newOrder());
+        refundAtProvider(paid, "R1", 300);
+
+        refundAtProvider(paid, "R1", 300, "R1");
+
+        assertThat(stripe.books().net("EUR")).isEqualTo(700);
+    }
+
+    @Test
     void orders_in_flight_take_up_their_payments_without_a_work_order() {
         UUID open = started();
         UUID voided = started();
@@ -395,7 +500,9 @@ class LostPaymentsIT extends CardTestBase {
         eventually(() -> assertThat(stripe.books().payments()).hasSize(1));
         workers.stop();
         stripe.release();
-        Lost lost = captured(order);
+        Lost lost = opened(order, providerAccount);
+        stripe.pay(lost.page(), TestCard.PAYS);
+        stripe.capture(lost.page(), 1000);
         poll(new OrderCanceled(order, merchant, "TIMEOUT"));
         backupAt = Instant.now().plus(Duration.ofHours(1));
 
@@ -480,9 +587,23 @@ class LostPaymentsIT extends CardTestBase {
         return new Lost(order, page(order));
     }
 
+    /** As release 0.4.0 opened it, without a tag. */
     private Lost opened(UUID order) {
+        return opened(order, null);
+    }
+
+    private Lost opened(UUID order, @Nullable UUID tag) {
         var start = new ProviderCall.Start(
-                callId(order, "START/"), order, 1000, "EUR", "Order " + number(order), "https://shop.example/done");
+                callId(order, "START/"),
+                order,
+                1000,
+                "EUR",
+                "Order " + number(order),
+                "https://shop.example/done",
+                false,
+                null,
+                null,
+                tag);
         return new Lost(order, ((Outcome.Accepted) sandbox().send(start)).reference());
     }
 

@@ -54,9 +54,14 @@ public final class RefundReactions {
         return request(requested, null, now);
     }
 
-    /** An operator requests a refund. A person decides by what the order shows, so that is the refund's condition. */
+    /** An operator requests a refund. A person decides by what the order shows, so that is the refund's condition, but a payment elsewhere must be acknowledged. */
     public static Outcome requestByOperator(RefundTerms requested, Order now) {
-        return request(requested, now.balance().returning(), now);
+        return request(
+                requested,
+                now.balance().paidElsewhere() > 0
+                        ? null
+                        : Long.valueOf(now.balance().returning()),
+                now);
     }
 
     /**
@@ -107,6 +112,13 @@ public final class RefundReactions {
                     "Of order " + now.orderId() + ", " + Amounts.format(now.refundable(), currency) + " of "
                             + Amounts.format(now.charged(), currency) + " can still be refunded, not "
                             + Amounts.format(terms.amount(), currency) + ".");
+        }
+        if (alreadyReturned == null && now.balance().paidElsewhere() > 0) {
+            return new Outcome.Refused(
+                    Refusal.ORDER_CHANGED,
+                    "Staff have paid a failed refund of order " + now.orderId()
+                            + " in another way, so do not retry it. For a further" + " refund, send alreadyReturned: "
+                            + now.balance().returning() + ".");
         }
         if (!now.canRestock(terms.restock())) {
             return new Outcome.Refused(

@@ -40,6 +40,8 @@ class PayerBalanceTest {
     @CsvSource(delimiter = '|', textBlock = """
             paid, PaymentBalanceChanged ~a 300 | refund R 701                 | REFUND_EXCEEDS_CAPTURED
             paid, paidElsewhere 300            | refund R 701                 | REFUND_EXCEEDS_CAPTURED
+            paid, paidElsewhere 300            | refund R 300                 | ORDER_CHANGED
+            paid, paidElsewhere 300            | conditional 300 300          | RefundRequested
             paid, dispute lost 1000 1          | refund R 1                   | REFUND_EXCEEDS_CAPTURED
             paid, PaymentBalanceChanged ~a 300 | conditional 300 0            | ORDER_CHANGED
             paid, PaymentBalanceChanged ~a 300 | conditional 300 300          | RefundRequested

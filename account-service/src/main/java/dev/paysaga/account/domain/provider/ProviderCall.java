@@ -16,6 +16,7 @@ public sealed interface ProviderCall {
      *     are captured without a call
      * @param cancelUrl where a payer goes who turns back; null for {@code returnUrl}
      * @param locale a BCP 47 tag; null, or one that the provider lacks, for the browser's language
+     * @param tag the id of Paysaga's provider account, to be stored with the page and listed with it
      */
     record Start(
             UUID id,
@@ -26,9 +27,23 @@ public sealed interface ProviderCall {
             String returnUrl,
             boolean anyMethod,
             @Nullable String cancelUrl,
-            @Nullable String locale)
+            @Nullable String locale,
+            @Nullable UUID tag)
             implements ProviderCall {
         private static final String ORDER = "Order ";
+
+        public Start(
+                UUID id,
+                UUID orderId,
+                long amount,
+                String currency,
+                String description,
+                String returnUrl,
+                boolean anyMethod,
+                @Nullable String cancelUrl,
+                @Nullable String locale) {
+            this(id, orderId, amount, currency, description, returnUrl, anyMethod, cancelUrl, locale, null);
+        }
 
         /** A page for cards, without options. */
         public Start(UUID id, UUID orderId, long amount, String currency, String description, String returnUrl) {

@@ -126,7 +126,8 @@ public final class CardCalls {
                         card.returnUrl(),
                         options.anyMethod(),
                         options.cancelUrl(),
-                        options.locale());
+                        options.locale(),
+                        card.providerAccountId());
             case CAPTURE -> new ProviderCall.Capture(call.id(), paymentRef(card), call.amount(), currency);
             case CLOSE ->
                 new ProviderCall.Close(

@@ -51,7 +51,7 @@ public final class CardWorkOrders {
                 refund,
                 "Order " + payment.orderId()
                         + " was canceled, but the provider captured its payment and did not refund it. The money is in"
-                        + " suspense. PAY_OUT records that the payer was paid elsewhere. After a refund in the provider's dashboard or a"
+                        + " suspense. To pay the payer elsewhere, choose PAY_OUT first. After a refund in the provider's dashboard or a"
                         + " chargeback, which debit the merchant, that amount is returned to the merchant automatically.");
     }
 
@@ -149,7 +149,7 @@ public final class CardWorkOrders {
         }
     }
 
-    /** A replica of release 0.4.0 drops the record of a debt, so a work order may have none. It can only be closed. */
+    /** A work order that a replica of release 0.4.0 opened beside the current one can only be closed. */
     private static void resolveDebt(AccountWorkOrder workOrder, @Nullable ResolutionAction action, CardChange change) {
         boolean current =
                 Debts.open(change) instanceof AccountWorkOrder open && open.id().equals(workOrder.id());

@@ -89,7 +89,7 @@ final class Debts {
 
     /** The work order of release 0.4.0 counts as number 0. */
     static Card.Debt last(CardChange change) {
-        return change.has(Card.Fact.REPAID_TWICE)
+        return change.has(Card.Fact.REPAID_TWICE) && change.card().debt().number() == 0
                 ? new Card.Debt(0, Kind.REPAID_TWICE, change.before().balance().unsettled(), true)
                 : change.card().debt();
     }
@@ -125,7 +125,7 @@ final class Debts {
         }
     }
 
-    /** An operator has paid the open debt in another way. As for a canceled order, the money passes through suspense. */
+    /** An operator pays the open debt in another way. As for a canceled order, the money passes through suspense. */
     static void paidElsewhere(CardChange change) {
         Card.Debt debt = close(change);
         PaymentRefund paid = PaymentRefund.pending(PAID + debt.number(), debt.owedToPayer(), List.of())
@@ -158,8 +158,8 @@ final class Debts {
         PaymentBalance balance = payment.balance();
         String advice = kind == Kind.REFUND_OWED
                 ? "A refund failed, so " + Amounts.format(amount, currency)
-                        + " is still owed to the payer. Refund it again, or pay it in"
-                        + " another way and record that with PAY_OUT. WRITE_OFF records that it is no longer owed."
+                        + " is still owed to the payer. Refund it again, or choose PAY_OUT"
+                        + " and, once that is accepted, pay it in another way. WRITE_OFF records that it is no longer owed."
                 : "The payer owes " + Amounts.format(amount, currency)
                         + ". Have the merchant contest the dispute or reclaim the money"
                         + " from the payer. WRITE_OFF closes this work order and posts nothing.";

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the payment pages that a restore has lost mean for a new payment with the same order number. Stored by name. */
 public enum LostNumber {
-    /** There is no such page, or it is closed and has no money. */
+    /** There is no such page, or it is closed without money or refunded in full. */
     FREE,
     /** Such a page may exist, or may still be paid. The new payment waits. */
     UNDECIDED,
@@ -22,8 +22,16 @@ public enum LostNumber {
                 : switch (shown.status()) {
                     case CLOSED -> FREE;
                     case OPEN -> UNDECIDED;
-                    case HELD, PROCESSING, CAPTURED -> PAID;
+                    case HELD, PROCESSING -> PAID;
+                    case CAPTURED -> refunded(shown) < shown.captured() ? PAID : FREE;
                 };
+    }
+
+    private static long refunded(Snapshot shown) {
+        return shown.refunds().stream()
+                .filter(refund -> refund.status() == Snapshot.RefundStatus.SUCCEEDED)
+                .mapToLong(Snapshot.Refund::amount)
+                .sum();
     }
 
     /** @param searched whether the provider has listed the pages of every restore's lost time span */

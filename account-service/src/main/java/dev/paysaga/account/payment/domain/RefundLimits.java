@@ -34,7 +34,9 @@ final class RefundLimits {
         }
         // The operator saw no later request, and the order accepted those in addition to this one.
         Long limit = change.card().promises().limits().get(call.number());
-        boolean known = limit == null || others - sent(later, change) + call.amount() <= limit;
+        boolean known = limit == null
+                ? call.amount() > room || !mayRepeatPayOut(call, change)
+                : others - sent(later, change) + call.amount() <= limit;
         if (call.amount() <= room && known) {
             return call;
         }
@@ -42,6 +44,13 @@ final class RefundLimits {
                 ? call.answered(
                         State.REFUSED, false, reason(balance, known || others == balance.chargedBack()), call.trace())
                 : call.stopped();
+    }
+
+    /** A program retries a failed refund without knowing that staff have paid it. */
+    private static boolean mayRepeatPayOut(CardCall call, CardChange change) {
+        return call.state() == State.PLANNED
+                && !change.isUnwanted()
+                && change.balance().paidElsewhere() > 0;
     }
 
     /** @param noUnknownRefund whether no refund can have replaced this one unseen */

@@ -103,11 +103,13 @@ final class UnwantedCards {
         for (PaymentRefund refund : change.refunds()) {
             if (refund.status() == PaymentRefund.Status.SUSPENDED) {
                 release(refund, ResolutionAction.RETURN, SELF, change);
-                change.put(CardWorkOrders.refundSuspended(change.before(), refund)
-                        .resolved(new AccountWorkOrder.Resolution(
-                                ResolutionAction.RETURN.name(),
-                                SELF,
-                                owed == 0 ? "the payer has got the money back" : "the amount has changed")));
+                AccountWorkOrder replaced = CardWorkOrders.refundSuspended(change.before(), refund);
+                // An operator's RETURN would count as a repetition of this one, and so as a success.
+                change.put(
+                        owed > 0
+                                ? replaced.settled("the amount has changed")
+                                : replaced.resolved(new AccountWorkOrder.Resolution(
+                                        ResolutionAction.RETURN.name(), SELF, "the payer has got the money back")));
             }
         }
         if (owed > 0) {

@@ -1,6 +1,7 @@
 package dev.paysaga.account.provider.stripe;
 
 import com.stripe.StripeClient;
+import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.checkout.Session;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,13 @@ import org.jspecify.annotations.Nullable;
  * Creates the Checkout Session of one call.
  *
  * @param units the total in Stripe's units
+ * @param tag null to send none
  */
-record StripeCheckout(StripeClient stripe, ProviderCall.Start start, long units) {
+record StripeCheckout(
+        StripeClient stripe,
+        ProviderCall.Start start,
+        long units,
+        @Nullable UUID tag) {
     /** The methods whose options take a {@code capture_method}. A method that is missing here is captured at once, which is safe. */
     private static final List<String> HOLDABLE =
             List.of(("affirm afterpay_clearpay alma amazon_pay billie card cashapp kakao_pay klarna kr_card"
@@ -35,7 +42,15 @@ record StripeCheckout(StripeClient stripe, ProviderCall.Start start, long units)
     private static final String METHOD_OPTIONS = "payment_method_options";
 
     Session create(RequestOptions key) throws StripeException {
-        return create(key, true, start.anyMethod() ? HOLDABLE : CARD);
+        try {
+            return create(key, true, start.anyMethod() ? HOLDABLE : CARD);
+        } catch (IdempotencyException e) {
+            if (tag == null) {
+                throw e;
+            }
+            // Release 0.4.0 has sent this call without a tag, and Stripe replays only the same parameters.
+            return new StripeCheckout(stripe, start, units, null).create(key);
+        }
     }
 
     /**
@@ -74,6 +89,9 @@ record StripeCheckout(StripeClient stripe, ProviderCall.Start start, long units)
         Map<String, String> metadata =
                 new TreeMap<>(Map.of(StripeMetadata.ORDER_ID, orderId, StripeMetadata.ORDER_NO, start.orderNo()));
         SessionCreateParams.Builder session = SessionCreateParams.builder();
+        if (tag != null) {
+            session.putMetadata(StripeMetadata.ACCOUNT, tag.toString());
+        }
         PaymentIntentData.Builder intent = PaymentIntentData.builder();
         if (start.anyMethod()) {
             // A manual capture of the whole payment would hide every method that cannot be held.

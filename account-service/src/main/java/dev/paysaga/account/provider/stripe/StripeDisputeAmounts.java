@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * States a dispute's balance transactions in the payment's currency, in which the ledger posts them. If Stripe has converted them,
@@ -21,8 +22,13 @@ import java.util.Objects;
  * amount of an earlier one, which is already posted.
  *
  * @param disputed in minor units of {@code currency}
+ * @param earlier the last snapshot, whose amounts stand even if an earlier release converted them in another way
  */
-record StripeDisputeAmounts(Dispute dispute, long disputed, String currency) {
+record StripeDisputeAmounts(
+        Dispute dispute,
+        long disputed,
+        String currency,
+        @Nullable Snapshot earlier) {
 
     /** Oldest first. */
     List<Snapshot.BalanceTransaction> transactions() throws ProviderFailure {
@@ -40,10 +46,23 @@ record StripeDisputeAmounts(Dispute dispute, long disputed, String currency) {
             long amount = currency.equalsIgnoreCase(each.getCurrency())
                     ? StripeAmounts.fromStripe(each.getAmount(), currency)
                             .orElseThrow(() -> notUnderstood("the impossible amount " + each.getAmount()))
-                    : Long.signum(each.getAmount()) * convertedBack(each, settled, posted);
+                    : known(each) instanceof Long known
+                            ? known
+                            : Long.signum(each.getAmount()) * convertedBack(each, settled, posted);
             posted.add(new Snapshot.BalanceTransaction(present(each.getId(), "id"), amount));
         }
         return posted;
+    }
+
+    private @Nullable Long known(BalanceTransaction transaction) {
+        return earlier == null
+                ? null
+                : earlier.disputes().stream()
+                        .flatMap(each -> each.transactions().stream())
+                        .filter(each -> each.id().equals(transaction.getId()))
+                        .map(Snapshot.BalanceTransaction::amount)
+                        .findAny()
+                        .orElse(null);
     }
 
     /**
@@ -71,9 +90,8 @@ record StripeDisputeAmounts(Dispute dispute, long disputed, String currency) {
         boolean hasRates = transaction.getExchangeRate() != null && withdrawal.getExchangeRate() != null;
         boolean comparable = Objects.equals(transaction.getCurrency(), withdrawal.getCurrency());
         long units = Math.abs(transaction.getAmount());
-        // Without rates, a full reinstatement differs from a partial one only by its size: a rate rarely falls by a
-        // fifth during a
-        // dispute. The status must not count, because it changes after the amount is posted.
+        // Without rates, a full reinstatement differs from a partial one only by its size: a rate rarely falls by
+        // a fifth during a dispute. The status must not count, because it changes after the amount is posted.
         if (reinstates && !hasRates && (!comparable || 5 * units > -4 * withdrawal.getAmount())) {
             return outstanding;
         }

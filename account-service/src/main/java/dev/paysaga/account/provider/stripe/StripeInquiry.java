@@ -332,7 +332,7 @@ final class StripeInquiry {
                     status,
                     !DECIDED.contains(status),
                     dueBy,
-                    new StripeDisputeAmounts(dispute, amount, currency).transactions()));
+                    new StripeDisputeAmounts(dispute, amount, currency, earlier).transactions()));
         }
         return disputes;
     }

@@ -44,7 +44,8 @@ final class StripePages {
                 pages.add(new OrderPage(
                         present(session.getId(), "id"),
                         order,
-                        metadata.getOrDefault(StripeMetadata.ORDER_NO, order.toString())));
+                        metadata.getOrDefault(StripeMetadata.ORDER_NO, order.toString()),
+                        StripeMetadata.id(metadata.get(StripeMetadata.ACCOUNT))));
             }
         }
         return new OrderPages(

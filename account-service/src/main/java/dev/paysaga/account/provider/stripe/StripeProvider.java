@@ -3,8 +3,10 @@ package dev.paysaga.account.provider.stripe;
 import static java.util.Objects.requireNonNull;
 
 import com.stripe.StripeClient;
+import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.HasId;
+import com.stripe.model.Refund;
 import com.stripe.model.StripeObject;
 import com.stripe.model.checkout.Session;
 import com.stripe.net.ApiResource;
@@ -63,8 +65,9 @@ final class StripeProvider implements PaymentProvider {
         try {
             return switch (call) {
                 case ProviderCall.Start start -> {
-                    Session session =
-                            new StripeCheckout(stripe, start, units(start.amount(), start.currency())).create(key);
+                    Session session = new StripeCheckout(
+                                    stripe, start, units(start.amount(), start.currency()), start.tag())
+                            .create(key);
                     yield accepted(
                             session,
                             new Outcome.NextAction(
@@ -76,8 +79,7 @@ final class StripeProvider implements PaymentProvider {
                     accepted(stripe.v1().checkout().sessions().expire(close.pageRef(), key), null);
                 case ProviderCall.VoidHold hold ->
                     accepted(stripe.v1().paymentIntents().cancel(hold.paymentRef(), key), null);
-                case ProviderCall.Refund refund ->
-                    accepted(stripe.v1().refunds().create(refund(refund), key), null);
+                case ProviderCall.Refund refund -> accepted(refund(refund, key), null);
             };
         } catch (UnsupportedAmount e) {
             // No earlier send can have left either, so this is as certain as a replayed refusal.
@@ -160,15 +162,31 @@ final class StripeProvider implements PaymentProvider {
                 .build();
     }
 
-    private static RefundCreateParams refund(ProviderCall.Refund refund) throws UnsupportedAmount {
-        RefundCreateParams.Builder params = RefundCreateParams.builder()
+    private Refund refund(ProviderCall.Refund refund, RequestOptions key) throws StripeException, UnsupportedAmount {
+        RefundCreateParams plain = refund(refund).build();
+        if (refund.refundNo() == null) {
+            return stripe.v1().refunds().create(plain, key);
+        }
+        try {
+            return stripe.v1()
+                    .refunds()
+                    .create(
+                            refund(refund)
+                                    .putMetadata(StripeMetadata.REFUND_NO, refund.refundNo())
+                                    .build(),
+                            key);
+        } catch (IdempotencyException e) {
+            // Release 0.4.0 has sent this call without its number, and Stripe replays its outcome only for the same
+            // parameters.
+            return stripe.v1().refunds().create(plain, key);
+        }
+    }
+
+    private static RefundCreateParams.Builder refund(ProviderCall.Refund refund) throws UnsupportedAmount {
+        return RefundCreateParams.builder()
                 .setPaymentIntent(refund.paymentRef())
                 .setAmount(units(refund.amount(), refund.currency()))
                 .putMetadata(StripeMetadata.CALL_ID, refund.id().toString());
-        if (refund.refundNo() != null) {
-            params.putMetadata(StripeMetadata.REFUND_NO, refund.refundNo());
-        }
-        return params.build();
     }
 
     private static long units(long amount, String currency) throws UnsupportedAmount {

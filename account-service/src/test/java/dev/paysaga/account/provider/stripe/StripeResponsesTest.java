@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Responses that the sandbox never gives. */
 class StripeResponsesTest {
@@ -227,6 +229,26 @@ class StripeResponsesTest {
         assertThat(provider.inquire("cs_1").disputes().getFirst().transactions())
                 .extracting(each -> String.valueOf(each.amount()))
                 .containsExactly(posted.split(" "));
+    }
+
+    @Test
+    void a_converted_amount_that_an_earlier_inquiry_has_shown_never_changes() throws ProviderFailure {
+        PaymentProvider provider = responding(200, SESSION.formatted("complete", "succeeded"));
+        String disputes = """
+                {"has_more": false, "data": [{"id": "du_1", "object": "dispute", "amount": 1000, "currency": "eur", "status": "won",
+                  "balance_transactions": [{"id": "txn_1", "created": 1, "currency": "gbp", "amount": -850},
+                                           {"id": "txn_2", "created": 2, "currency": "gbp", "amount": %d}]}]}""";
+        OTHER_PATHS.put("/v1/disputes", disputes.formatted(850));
+        Snapshot inFull = provider.inquire("cs_1");
+        OTHER_PATHS.put("/v1/disputes", disputes.formatted(600));
+        JsonNode intent = JsonMapper.shared()
+                .readTree(SESSION.formatted("complete", "succeeded"))
+                .path("payment_intent");
+        OTHER_PATHS.put("/v1/payment_intents/" + inFull.references().payment(), intent.toString());
+
+        assertThat(provider.inquire("cs_1").disputes().getFirst().withdrawn()).isPositive();
+        assertThat(provider.inquire("cs_1", inFull).disputes().getFirst().withdrawn())
+                .isZero();
     }
 
     @Test
