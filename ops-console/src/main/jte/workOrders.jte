@@ -37,7 +37,7 @@
 <td data-label="Amount" class="number">${row.item().stake()}</td>
 <td data-label="Merchant">${row.item().merchantId()}</td>
 <td data-label="Service">${row.service()}</td>
-<td data-label="Status"><span class="state ${row.item().isOpen() ? "warn" : "good"}">${row.item().awaitsApproval() ? "Awaiting approval" : Text.words(row.item().status())}</span></td>
+<td data-label="Status"><span class="state ${row.item().isOpen() ? "warn" : "good"}">${row.item().awaitsApproval() ? row.item().isVoid() ? "Outdated" : "Awaiting approval" : Text.words(row.item().status())}</span></td>
 </tr>
 @endfor
 </tbody>

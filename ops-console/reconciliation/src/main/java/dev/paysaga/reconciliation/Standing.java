@@ -197,6 +197,17 @@ public record Standing(
             return new Standing(Reason.PROVIDER, sentence, all, null, null);
         }
         Optional<OrderEvent> requested = latest(events, Set.of(answer.request()));
+        if (order.card()
+                && order.state() == OrderState.REFUNDING
+                && requested.isEmpty()
+                && latest(events, Set.of("PaymentBalanceChanged")).isPresent()) {
+            return new Standing(
+                    Reason.PROVIDER,
+                    "Waiting for the provider to complete a refund that was made in its dashboard.",
+                    all,
+                    null,
+                    null);
+        }
         if (requested.isEmpty()) {
             return new Standing(
                     Reason.NOT_REQUESTED,

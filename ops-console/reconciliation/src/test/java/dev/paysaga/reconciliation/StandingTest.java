@@ -119,6 +119,7 @@ class StandingTest {
             27, false, CaptureRequested, other,   NOT_HANDLED, account has not handled CaptureRequested
             50, false, OrderCanceled,    account, PROVIDER,    void or refund
             60, false, RefundRequested,  account, PROVIDER,    complete a refund
+            60, false, PaymentBalanceChanged, order, PROVIDER, made in its dashboard
             """)
     void a_card_order_names_whom_it_waits_for(
             int state, boolean awaitsPayer, String request, String handledBy, Reason reason, String text) {

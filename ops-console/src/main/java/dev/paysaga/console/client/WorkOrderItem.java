@@ -52,6 +52,11 @@ public record WorkOrderItem(
         return kind.endsWith("_PROPOSED");
     }
 
+    /** Whether its proposal can only be rejected. */
+    public boolean isVoid() {
+        return proposal != null && proposal.voidReason() != null;
+    }
+
     public @Nullable String orderNumber() {
         return subject == null ? null : subject.outTradeNo();
     }

@@ -39,7 +39,7 @@ public record WorkOrderText(
                                 "The payer was charged for " + order
                                         + " although it was canceled, and the provider did not refund " + amount + ".",
                                 payElsewhere(amount)
-                                        + " If you refund it in the provider's dashboard instead, this work order closes by itself.",
+                                        + " If you refund it in the provider's dashboard instead, this work order closes by itself. Do not do both.",
                                 "PAY_OUT")
                         : new WorkOrderText(
                                 "A refund of " + amount + " for " + order
@@ -61,15 +61,15 @@ public record WorkOrderText(
             case CHARGED_BACK ->
                 new WorkOrderText(
                         "The payer's bank took back the payment for " + order + ", so the payer owes " + amount + ".",
-                        "Do not refund this order. Contest the dispute in the provider's dashboard: if you win, this work order closes by itself."
-                                + " If you cannot, ask the payer for the money or accept the loss, then choose “Accept as is”.",
-                        ACCEPT);
+                        "Do not refund this order. If the provider's dashboard lets you contest it, do so: a win closes this work order."
+                                + " A returned debit cannot be contested. In that case, or if you lose, ask the payer for the money, then choose “Accept as is”.",
+                        null);
             case REPAID_TWICE ->
                 new WorkOrderText(
                         "The payer of " + order + " was repaid twice, and owes " + amount + ".",
                         "Do not refund this order again. If a dispute is open, contest it in the provider's dashboard."
-                                + " Otherwise ask the payer to return the money, then choose “Accept as is”.",
-                        ACCEPT);
+                                + " Otherwise ask the payer to return the money, and choose “Accept as is” when you have it or give up.",
+                        null);
             case REFUND_UNKNOWN ->
                 new WorkOrderText(
                         "A refund of " + amount + " for " + order
@@ -113,7 +113,9 @@ public record WorkOrderText(
                                 "Canceling " + order + ", worth " + amount + ", needs a second person's approval.";
                             default -> "A change of " + order + " needs a second person's approval.";
                         },
-                        "Open the order and check that this is still due, then approve or reject it.",
+                        item.isVoid()
+                                ? "Reject it, because the order has changed since. Then open the order and check what is still due."
+                                : "Open the order and check that this is still due, then approve or reject it.",
                         null,
                         true);
             case DEPOSIT_PROPOSED,
@@ -152,13 +154,22 @@ public record WorkOrderText(
         };
     }
 
+    /** For a suspended capture of which a part is the payer's. */
+    public WorkOrderText afterRepayment() {
+        return new WorkOrderText(
+                what + " Some or all of it has since gone back to the payer, or is about to.",
+                "Do not ship, refund or transfer anything. Choose “Pay the merchant”, which only corrects the merchant's balance."
+                        + " If it is refused, unblock the account first.",
+                recommended);
+    }
+
     private static WorkOrderText general(WorkOrderKind kind, String advice, @Nullable String recommended) {
         return new WorkOrderText(kind.meaning() + ".", advice, recommended, true);
     }
 
     private static String payElsewhere(String amount) {
-        return "Pay " + amount
-                + " to the payer in another way, such as a bank transfer, then choose “Record external payment”.";
+        return "First choose “Pay it yourself”, which stops any other refund of this money. When this page says Resolved, send "
+                + amount + " to the payer by bank transfer or in another way. Send nothing while it awaits approval.";
     }
 
     private static WorkOrderText mismatch(String cause, String order, String amount) {
@@ -166,8 +177,9 @@ public record WorkOrderText(
             case "LOST_REFUND" ->
                 new WorkOrderText(
                         "The provider has already refunded " + order + ", but a restore has lost that refund's number.",
-                        "Do not refund again. Have the shop's program repeat its refund request: that pays nothing, and closes this work order."
-                                + " Only if no program will repeat it, choose “Accept the mismatch”.",
+                        "The payer already has this money, so do not press Refund anywhere. Ask whoever looks after the shop's software to resend"
+                                + " the original request with its original number: that pays nothing, and closes this work order."
+                                + " Only if they cannot, choose “Accept the mismatch”.",
                         null);
             case "OVERDUE" ->
                 new WorkOrderText(
@@ -190,7 +202,8 @@ public record WorkOrderText(
             case "CAPTURED" ->
                 new WorkOrderText(
                         lost + ", for which the payer has paid " + amount + ".",
-                        "Do not charge the payer again. Deliver the order and correct its stock, or refund it in the provider's dashboard."
+                        "Do not charge the payer again. Check in your shop whether the order was already delivered or refunded. If not,"
+                                + " deliver it and correct its stock, or refund it in the provider's dashboard."
                                 + then,
                         ACCEPT);
             case "HELD" ->

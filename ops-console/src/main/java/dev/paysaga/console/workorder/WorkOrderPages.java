@@ -129,7 +129,9 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             @Nullable String problem) {
 
         public WorkOrderText text() {
-            return WorkOrderText.of(order, number);
+            WorkOrderText text = WorkOrderText.of(order, number);
+            boolean repaid = order.kind().equals("CAPTURE_SUSPENDED") && options.size() == 1;
+            return repaid ? text.afterRepayment() : text;
         }
 
         /** What the fields of an option show. */

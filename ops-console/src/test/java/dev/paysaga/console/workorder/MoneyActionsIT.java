@@ -166,6 +166,7 @@ class MoneyActionsIT extends LedgerServer {
                     .contains("value=\"RETRY\"")
                     .doesNotContain("PAY_OUT");
         }
+        assertThat(browser.get("/work-orders/account/" + id).body()).contains("has since gone back to the payer");
     }
 
     @Test

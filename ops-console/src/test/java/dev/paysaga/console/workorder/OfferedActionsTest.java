@@ -99,9 +99,9 @@ class OfferedActionsTest {
                         "What to do.",
                         "Technical details",
                         "what happened; RESEND helps",
-                        "Record external payment",
+                        "Pay it yourself",
                         "Recommended",
-                        "already paid 3.00 EUR to the payer",
+                        "says Resolved, then pay 3.00 EUR to the payer yourself",
                         "No longer owed");
     }
 

@@ -29,8 +29,8 @@ public final class WorkOrderActions {
     /** Its work order has no money in suspense, so the request names no amount. */
     public static final Option PAID_ELSEWHERE = new Option(
             "PAY_OUT",
-            "Record external payment",
-            "Sends no money. Records that you have already paid %s to the payer, and debits the merchant's account.",
+            "Pay it yourself",
+            "Debits the merchant's account, and sends no money. Wait until this work order says Resolved, then pay %s to the payer yourself.",
             Input.NONE);
 
     private static final Option WAIVE = new Option(
@@ -43,8 +43,8 @@ public final class WorkOrderActions {
             money(
                     Counterparty.EXTERNAL,
                     "PAY_OUT",
-                    "Record external payment",
-                    "Sends no money. Records that you have already paid %s to the payer."),
+                    "Pay it yourself",
+                    "Sends no money. Wait until this work order says Resolved, then pay %s to the payer yourself."),
             money(
                     Counterparty.MERCHANT,
                     "RETURN",
@@ -138,8 +138,8 @@ public final class WorkOrderActions {
                         money(
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
-                                "Record external payment",
-                                "Sends no money. Records that you have already paid %s to the payer."),
+                                "Pay it yourself",
+                                "Sends no money. Wait until this work order says Resolved, then pay %s to the payer yourself."),
                         money(
                                 Counterparty.MERCHANT,
                                 "RETURN",
@@ -155,8 +155,8 @@ public final class WorkOrderActions {
                         money(
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
-                                "Record external payment",
-                                "Sends no money. Records that you have already paid %s to the merchant."));
+                                "Pay it yourself",
+                                "Sends no money. Wait until this work order says Resolved, then pay %s to the merchant yourself."));
             case REFUND_OWED -> List.of(PAID_ELSEWHERE, WAIVE);
             case REFUND_UNKNOWN ->
                 List.of(new Option(
