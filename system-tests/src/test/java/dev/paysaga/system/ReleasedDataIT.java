@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -546,14 +547,59 @@ final class ReleasedDataIT {
             assertThat(count(service, table)).isEqualTo(before + newRows);
         }
 
+        /** Each has an operator of its own, because the limit counts what one operator has moved. */
+        @Order(Integer.MAX_VALUE - 1)
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+                        REFUND_SUSPENDED  | PAY_OUT   | 1 |
+                        CAPTURE_SUSPENDED | PAY_OUT   | 1 |
+                        REFUND_UNKNOWN    | RETURN    | 1 | REFUND_OWED
+                        PROVIDER_MISMATCH | WRITE_OFF | 0 |
+                        REPAID_TWICE      | WRITE_OFF | 0 |
+                        PAYMENT_LOST      | WRITE_OFF | 0 |
+                        """)
+        void an_operator_can_finish_the_work_orders_about_payments(
+                String kind, String action, int transfers, @Nullable String next) throws Exception {
+            Map<String, String> orders = services.released("account")
+                    .table("work_orders")
+                    .where("kind", kind)
+                    .where("status", "OPEN")
+                    .map("id", "aggregate_id");
+
+            assertThat(orders).isNotEmpty();
+            for (var workOrder : orders.entrySet()) {
+                int before = count("account", "transfers");
+                JsonNode resolved = post(
+                        "account",
+                        "/v1/work-orders/" + workOrder.getKey() + "/resolution",
+                        TestTokens.operatorToken("ops-" + workOrder.getKey()),
+                        "{\"action\": \"" + action + "\", \"note\": \"Checked.\"}");
+
+                assertThat(resolved.path("status").asString()).isEqualTo("RESOLVED");
+                assertThat(count("account", "transfers")).isEqualTo(before + transfers);
+                assertThat(services.jdbc("account")
+                                .queryForList(
+                                        "select kind from work_orders where status = 'OPEN' and aggregate_id = ?::uuid",
+                                        String.class,
+                                        workOrder.getValue()))
+                        .isEqualTo(next == null ? List.of() : List.of(next));
+            }
+        }
+
         private JsonNode approve(String service, JsonNode workOrder) throws Exception {
-            String path = "/v1/work-orders/" + workOrder.path("id").asString() + "/approval";
+            return post(
+                    service,
+                    "/v1/work-orders/" + workOrder.path("id").asString() + "/approval",
+                    operator(),
+                    "{\"proposalId\": " + workOrder.path("proposal").path("id") + "}");
+        }
+
+        private JsonNode post(String service, String path, String token, String body) throws Exception {
             HttpRequest request = HttpRequest.newBuilder(services.address(service, path))
-                    .header("Authorization", "Bearer " + operator())
+                    .header("Authorization", "Bearer " + token)
                     .header("Content-Type", "application/json")
                     .header("Idempotency-Key", UUID.randomUUID().toString())
-                    .POST(BodyPublishers.ofString(
-                            "{\"proposalId\": " + workOrder.path("proposal").path("id") + "}"))
+                    .POST(BodyPublishers.ofString(body))
                     .build();
             return json(http.send(request, BodyHandlers.ofString()));
         }

@@ -266,6 +266,11 @@ final class ServerIT {
                 .isNotEmpty()
                 .allMatch(order -> order.acceptedAt().isAfter(cut));
 
+        await().atMost(WAIT)
+                .until(() -> api.succeed("/v1/orders/" + refunded.id(), null)
+                                .path("refundedAmount")
+                                .asLong()
+                        == 77);
         assertThat(api.succeed("/v1/orders/" + refunded.id() + "/refunds/R-1", null)
                         .path("status")
                         .asText())
