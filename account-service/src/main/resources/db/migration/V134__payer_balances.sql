@@ -10,7 +10,8 @@ alter table lost_payments add column untagged boolean not null default true;
 -- A restored snapshot of the server looks like a restart. So the provider's newest pages are searched after each start of the server.
 alter table provider_accounts
     add column searched_start timestamptz not null default pg_postmaster_start_time(),
-    add column searched_at    timestamptz not null default now();
+    add column searched_at    timestamptz not null default now(), -- no earlier page can be missing
+    add column search_due_at  timestamptz not null default now();
 
 -- Set until a current replica has inquired about the payment. One of release 0.4.0 clears only due_at.
 alter table card_payments add column balance_stale boolean not null default false;

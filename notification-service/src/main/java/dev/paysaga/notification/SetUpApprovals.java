@@ -1,15 +1,14 @@
 package dev.paysaga.notification;
 
 import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.notification.store.SetUpStore;
 import dev.paysaga.saga.approval.Allowances;
 import dev.paysaga.saga.approval.ApprovableRequest;
-import dev.paysaga.saga.approval.Proposal;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -20,13 +19,13 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 public final class SetUpApprovals implements ApprovableRequest<SetUpApprovals.SetUp> {
 
-    private final JdbcClient jdbc;
+    private final SetUpStore store;
     private final Allowances allowances;
     private final Proposals proposals;
     private final TransactionOperations transaction;
 
-    SetUpApprovals(JdbcClient jdbc, Allowances allowances, Proposals proposals, TransactionOperations transaction) {
-        this.jdbc = jdbc;
+    SetUpApprovals(SetUpStore store, Allowances allowances, Proposals proposals, TransactionOperations transaction) {
+        this.store = store;
         this.allowances = allowances;
         this.proposals = proposals;
         this.transaction = transaction;
@@ -36,7 +35,9 @@ public final class SetUpApprovals implements ApprovableRequest<SetUpApprovals.Se
 
     /** @return the work order on which the request waits; empty if the operator may execute it */
     public Optional<UUID> proposeIfNeeded(SetUp request, String actor) {
-        if (!allowances.areLimited() || !hasOrders(request.merchantId()) || isApproved(request, actor)) {
+        if (!allowances.areLimited()
+                || !store.hasOrders(request.merchantId())
+                || store.isApproved(request.merchantId(), request.url(), actor)) {
             return Optional.empty();
         }
         String detail = "All webhooks of the merchant " + request.merchantId() + " would go to " + request.url()
@@ -44,24 +45,6 @@ public final class SetUpApprovals implements ApprovableRequest<SetUpApprovals.Se
                 + " must then repeat the set-up within 24 hours.";
         return Optional.of(Objects.requireNonNull(transaction.execute(status ->
                 proposals.open(this, request, new Stake("", 0), detail, actor).workOrderId())));
-    }
-
-    private boolean hasOrders(String merchantId) {
-        return jdbc.sql("select exists (select from notifications where merchant_id = ?)")
-                .param(merchantId)
-                .query(Boolean.class)
-                .single();
-    }
-
-    private boolean isApproved(SetUp request, String actor) {
-        return jdbc.sql("""
-                select exists (select from proposals p join work_orders w on w.id = p.work_order_id
-                               where w.kind = ? and p.status = ? and p.proposer = ? and p.reviewed_at > now() - interval '24 hours'
-                                 and p.request::jsonb = jsonb_build_object('merchantId', ?::text, 'url', ?::text))
-                """)
-                .params(workOrderKind(), Proposal.Status.APPROVED.name(), actor, request.merchantId(), request.url())
-                .query(Boolean.class)
-                .single();
     }
 
     @Override

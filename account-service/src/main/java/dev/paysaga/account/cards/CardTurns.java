@@ -15,7 +15,7 @@ import dev.paysaga.account.payment.domain.CardReviews;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.LostNumber;
-import dev.paysaga.account.payment.domain.PageRefusals;
+import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
 import dev.paysaga.saga.StorableText;

@@ -145,22 +145,27 @@ final class LostPaymentStore {
     /**
      * A start of the database server, which may have been a restore that nobody has recorded.
      *
-     * @param since the time of the previous search
+     * @param since until when the database is known to have all pages
      */
     record ServerStart(Instant at, Instant since, Instant now) {}
 
-    Optional<ServerStart> unsearchedStart(UUID account) {
-        return jdbc.sql("select pg_postmaster_start_time() as at, searched_at as since, now() from provider_accounts"
-                        + " where provider_account_id = ? and not " + START_SEARCHED)
+    /** Also postpones the next attempt, in case this one fails. */
+    Optional<ServerStart> beginSearch(UUID account) {
+        return jdbc.sql("""
+                update provider_accounts set search_due_at = now() + interval '2 seconds' where provider_account_id = ? and not %s
+                returning pg_postmaster_start_time() as at, searched_at as since, now()
+                """.formatted(START_SEARCHED))
                 .param(account)
                 .query(new SimplePropertyRowMapper<>(ServerStart.class))
                 .optional();
     }
 
-    /** Whether a payment has one of these pages. */
-    boolean knowsAny(List<OrderPage> pages) {
-        return jdbc.sql("select exists (select from provider_references where reference = any(?))")
+    /** Whether a payment of this account has one of these pages. Other accounts may have created pages since the start. */
+    boolean knowsAny(UUID account, List<OrderPage> pages) {
+        return jdbc.sql(
+                        "select exists (select from provider_references join card_payments using (order_id) where reference = any(?) and provider_account_id = ?)")
                 .param(pages.stream().map(OrderPage::reference).toArray(String[]::new))
+                .param(account)
                 .query(Boolean.class)
                 .single();
     }

@@ -1,7 +1,7 @@
 package dev.paysaga.account.cards;
 
 import dev.paysaga.account.ledger.domain.Currencies;
-import dev.paysaga.account.payment.domain.PageRefusals;
+import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.account.shared.Owner;
 import dev.paysaga.account.shared.Scopes;
 import dev.paysaga.saga.Names;

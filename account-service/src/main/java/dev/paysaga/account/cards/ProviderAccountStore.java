@@ -137,7 +137,7 @@ public final class ProviderAccountStore {
                                 row.getTimestamp(7).toInstant()),
                         "select provider, secrets, changes_at, changes_due_at <= now() or not ("
                                 + LostPaymentStore.START_SEARCHED
-                                + " or key_rejected or coalesce(last_error_at > now() - interval '2 seconds', false)),"
+                                + " or key_rejected or search_due_at > now()),"
                                 + " key_checked_at, key_check_due_at, now(),"
                                 + " next_fetch_at > now() - interval '2 seconds', key_rejected, not key_rejected and exists ("
                                 + "select from lost_payments l where l.provider_account_id = a.provider_account_id and due_at <= now())"
@@ -254,10 +254,10 @@ public final class ProviderAccountStore {
     /** Moves the cursor to the start of a complete listing, unless a recovery has begun since and may have lost its hints. */
     void changesListed(Access begun) {
         jdbc.sql("""
-                update provider_accounts set changes_at = :begun
+                update provider_accounts set changes_at = :begun, searched_at = case when %s then :begun else searched_at end
                 where provider_account_id = :id and (select require_recovered(true))
                   and not exists (select from database_restores where restored_at > :begun)
-                """)
+                """.formatted(LostPaymentStore.START_SEARCHED))
                 .param("begun", Timestamp.from(begun.now()))
                 .param("id", begun.id())
                 .update();

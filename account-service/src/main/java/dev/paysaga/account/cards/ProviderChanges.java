@@ -7,6 +7,7 @@ import dev.paysaga.account.provider.ProviderFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -40,6 +41,7 @@ final class ProviderChanges {
     /** After a failure, the next run starts from the same time. */
     void list(ProviderAccountStore.Access account, PaymentProvider provider) {
         List<Restore> restores = lost.unsearched(account.id());
+        Optional<ServerStart> start = lost.beginSearch(account.id());
         boolean urgent = !account.keyRejected() && (!restores.isEmpty() || lost.isBehind(account.changesAt()));
         accounts.scheduleChanges(account, urgent ? properties.retryPause(5) : properties.changes());
         // After a search the changes wait for the next run, so that replayed refund requests arrive before their hints.
@@ -49,7 +51,7 @@ final class ProviderChanges {
             return;
         }
         if (restores.isEmpty()) {
-            lost.unsearchedStart(account.id()).ifPresent(start -> search(account.id(), start, provider));
+            start.ifPresent(begun -> search(account.id(), begun, provider));
         }
         try {
             String next = null;
@@ -105,7 +107,7 @@ final class ProviderChanges {
                         .filter(page -> account.equals(page.tag()))
                         .forEach(page -> lost.addIfLost(account, page));
                 next = found.next();
-                more = next != null && !lost.knowsAny(found.pages());
+                more = next != null && !lost.knowsAny(account, found.pages());
             }
             lost.searched(account, start);
         } catch (ProviderFailure e) {

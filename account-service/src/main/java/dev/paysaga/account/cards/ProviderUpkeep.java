@@ -1,6 +1,6 @@
 package dev.paysaga.account.cards;
 
-import dev.paysaga.account.payment.domain.PageRefusals;
+import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.saga.GaugeAge;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.secret.SecretSeal;

@@ -4,7 +4,7 @@ import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
-import dev.paysaga.account.payment.domain.PageRefusals;
+import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.saga.ops.StatementSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -1,10 +1,10 @@
 package dev.paysaga.account.payment;
 
 import dev.paysaga.account.payment.PaymentStore.DueRefund;
-import dev.paysaga.account.payment.domain.AttemptPolicy;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.RefundReactions;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.shared.AccountProperties;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.Announcement;

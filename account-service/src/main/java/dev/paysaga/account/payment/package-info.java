@@ -6,7 +6,7 @@
  * <p>Owns: card_defaults, card_payments, open_reviews, payment_events, payment_payers, payment_refunds, payments,
  * provider_calls, provider_references
  *
- * <p>Reads: provider_accounts
+ * <p>Reads: provider_accounts, transfers
  */
 @NullMarked
 package dev.paysaga.account.payment;

@@ -1,7 +1,7 @@
 /**
  * The page of merchants' API keys.
  *
- * <p>Uses: action, client, page
+ * <p>Uses: action, client, finance, page
  */
 @NullMarked
 package dev.paysaga.console.keys;

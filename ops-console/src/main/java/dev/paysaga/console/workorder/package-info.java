@@ -1,7 +1,7 @@
 /**
  * The pages of work orders and parked events, with the transfers that a decision causes. Start at {@code WorkOrderPages}.
  *
- * <p>Uses: action, client, differences, finance, page
+ * <p>Uses: action, client, differences, finance, page, recording
  */
 @NullMarked
 package dev.paysaga.console.workorder;

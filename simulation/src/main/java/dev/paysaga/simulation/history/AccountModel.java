@@ -1,6 +1,5 @@
 package dev.paysaga.simulation.history;
 
-import dev.paysaga.account.payment.domain.AttemptPolicy;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
@@ -8,6 +7,7 @@ import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.account.payment.domain.Reactions;
 import dev.paysaga.account.payment.domain.RefundReactions;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.StockReserved;

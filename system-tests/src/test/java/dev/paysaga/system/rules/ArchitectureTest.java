@@ -37,6 +37,7 @@ import dev.paysaga.statements.Details;
 import dev.paysaga.statements.Line;
 import dev.paysaga.statements.Statement;
 import dev.paysaga.statements.StatementFiles;
+import dev.paysaga.wire.Operations;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Clock;
@@ -102,7 +103,12 @@ final class ArchitectureTest {
                             EventIds.class,
                             Names.class,
                             Text.class))
-                    .or(belongToAnyOf(Statement.class, Line.class, Details.class, StatementFiles.File.class))
+                    .or(belongToAnyOf(
+                            Statement.class,
+                            Line.class,
+                            Details.class,
+                            StatementFiles.File.class,
+                            Operations.Subject.class))
                     .as("are data, events or the exception for an impossible event"))
             .because(
                     "the simulation runs decisions in every order of events, which needs them free of databases and frameworks");

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import dev.paysaga.account.payment.CardSettings;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
@@ -18,8 +19,11 @@ import dev.paysaga.events.StockReserved;
 import dev.paysaga.saga.ops.StatementSection;
 import dev.paysaga.system.Repository;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,15 +160,24 @@ final class ConsoleRecordsTest {
     /** OpenAPI does not describe the sections of a statement. Their queries do, and the records that are stored as jsonb. */
     private void statements(JavaClasses classes) {
         var sections = new HashMap<String, JsonShape>();
+        Object settings = Proxy.newProxyInstance(
+                CardSettings.class.getClassLoader(),
+                new Class<?>[] {CardSettings.class},
+                (proxy, method, arguments) -> Duration.ZERO);
         // order-service is last: the console reads its "refunds", and not those of account-service.
         for (String service : List.of("inventory", "notification", "account", "order")) {
             of(classes, service)
                     .flatMap(type -> type.getMethods().stream())
                     .filter(method -> method.getRawReturnType().isEquivalentTo(StatementSection.class)
-                            && method.getParameters().isEmpty())
+                            && method.getRawParameterTypes().stream()
+                                    .allMatch(type -> type.isEquivalentTo(CardSettings.class)))
                     .forEach(method -> add(
                             sections,
-                            ReflectionTestUtils.invokeMethod(method.getOwner().reflect(), method.getName())));
+                            ReflectionTestUtils.invokeMethod(
+                                    method.getOwner().reflect(),
+                                    method.getName(),
+                                    Collections.nCopies(method.getParameters().size(), settings)
+                                            .toArray())));
         }
         Class<?> starter = find(classes, "saga.ops", "Statement");
         ((List<?>) ReflectionTestUtils.getField(starter, "OWN"))
@@ -176,6 +189,7 @@ final class ConsoleRecordsTest {
                         "orders",
                         sections.get("orders")
                                 .with("payment", record(classes, "order", "CardTerms"))
+                                .with("balanceFacts", record(classes, "order", "BalanceFacts"))
                                 .with(
                                         "lines",
                                         record(classes, "order", "LinesJson$Line")

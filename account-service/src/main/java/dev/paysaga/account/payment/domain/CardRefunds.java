@@ -6,6 +6,7 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.PENDING;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.List;

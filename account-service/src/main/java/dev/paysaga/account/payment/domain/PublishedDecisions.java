@@ -2,6 +2,7 @@ package dev.paysaga.account.payment.domain;
 
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
 import dev.paysaga.events.CaptureFailed;

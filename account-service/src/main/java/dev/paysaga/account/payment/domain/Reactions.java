@@ -13,6 +13,8 @@ import static dev.paysaga.account.payment.domain.PaymentEvents.voided;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
+import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;

@@ -6,6 +6,7 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.TRYING;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.time.Instant;

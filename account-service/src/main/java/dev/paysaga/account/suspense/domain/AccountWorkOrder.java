@@ -2,14 +2,12 @@ package dev.paysaga.account.suspense.domain;
 
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.events.WorkOrderSubject;
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.wire.Operations;
 import dev.paysaga.wire.Operations.Subject;
 import java.util.Objects;
 import java.util.UUID;
@@ -38,8 +36,6 @@ public record AccountWorkOrder(
         String detail,
         @Nullable Resolution resolution,
         @Nullable Subject subject) {
-
-    private static final Operations EVENTS = new PaymentSaga().operations();
 
     /** The {@link dev.paysaga.events.WorkOrderKind}s whose actions this service decides itself. Stored by name. */
     public enum Kind {
@@ -210,9 +206,22 @@ public record AccountWorkOrder(
     }
 
     public WorkOrderOpened openedEvent(String otherDetail) {
-        var question = new Operations.Question(
-                id, orderId, merchantId, kind.name(), currency, currency == null ? null : suspended, otherDetail);
-        return (WorkOrderOpened) EVENTS.opened(question, subject).orElseThrow();
+        return new WorkOrderOpened(
+                id,
+                orderId,
+                merchantId,
+                kind.name(),
+                currency,
+                currency == null ? null : suspended,
+                otherDetail,
+                subject == null
+                        ? null
+                        : new WorkOrderSubject(
+                                subject.orderId(),
+                                subject.outTradeNo(),
+                                subject.currency(),
+                                subject.amount(),
+                                subject.cause()));
     }
 
     /** @throws NullPointerException if the work order is open */

@@ -8,6 +8,7 @@ import dev.paysaga.account.ledger.domain.Account.Status;
 import dev.paysaga.account.ledger.domain.AdjustableAccount;
 import dev.paysaga.account.ledger.domain.Ledger;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AdjustmentDecision;
 import dev.paysaga.account.suspense.domain.Adjustments;

@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Account.Kind;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.PaymentBalanceChanged;

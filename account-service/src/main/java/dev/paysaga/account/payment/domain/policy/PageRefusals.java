@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.policy;
 
 import dev.paysaga.account.domain.provider.Outcome;
 

@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.policy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +34,7 @@ public record AttemptPolicy(Instant now, List<Duration> pauses) {
      * @param refusals so far, at least 1
      * @return null if there is no further attempt
      */
-    @Nullable
-    Instant nextAfter(int refusals) {
+    public @Nullable Instant nextAfter(int refusals) {
         return refusals > pauses.size() ? null : now.plus(pauses.get(refusals - 1));
     }
 }

@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

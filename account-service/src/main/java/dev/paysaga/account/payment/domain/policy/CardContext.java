@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.policy;
 
 import java.time.Instant;
 import java.util.UUID;
