@@ -106,7 +106,8 @@ public final class ImportStore {
     }
 
     List<StatedBalance> balances(Source source) {
-        return jdbc.sql("select stated_on, balance, fingerprint, interim from stated_balances where source = ?")
+        return jdbc.sql(
+                        "select stated_on, balance, fingerprint, interim from stated_balances where source = ? order by seq")
                 .param(source.name())
                 .query((row, number) -> new StatedBalance(
                         row.getObject(1, LocalDate.class),

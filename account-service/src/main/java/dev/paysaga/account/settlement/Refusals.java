@@ -12,7 +12,8 @@ public final class Refusals {
 
     public static Problem problem(Refusal refusal) {
         HttpStatus status = switch (refusal.reason()) {
-            case STATEMENT_GAP, LINE_DIFFERS, ALREADY_MATCHED, ALREADY_REVERSED, LATER_IMPORT -> HttpStatus.CONFLICT;
+            case STATEMENT_GAP, STATEMENT_AMBIGUOUS, LINE_DIFFERS, ALREADY_MATCHED, ALREADY_REVERSED, LATER_IMPORT ->
+                HttpStatus.CONFLICT;
             default -> HttpStatus.UNPROCESSABLE_CONTENT;
         };
         Problem problem = Problem.of(

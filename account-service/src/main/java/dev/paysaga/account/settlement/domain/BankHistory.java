@@ -2,24 +2,26 @@ package dev.paysaga.account.settlement.domain;
 
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.statements.Line;
+import dev.paysaga.statements.Statement;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which lines of a bank's statements are new. Banks reuse their references, equal lines on one day are common, and texts differ
- * between formats, so lines are counted by date and amount. The closing balance then proves that none is missing or doubled, unless
- * the lines in question cancel out. Their texts and their place in the day decide in that case.
- */
+/** A bank's stored lines and balances, to which statements add their new lines. {@link Overlap} decides which those are. */
 public final class BankHistory {
 
     /**
@@ -34,9 +36,10 @@ public final class BankHistory {
             @Nullable String layout) {}
 
     /** @param balance null if the statement adds no balance */
-    public record Addition(List<NewEntry> entries, @Nullable StatedBalance balance) {
-        public static final Addition NONE = new Addition(List.of(), null);
-    }
+    public record Addition(
+            SourceStatement statement,
+            List<NewEntry> entries,
+            @Nullable StatedBalance balance) {}
 
     private record Closing(LocalDate date, long amount) {}
 
@@ -45,6 +48,7 @@ public final class BankHistory {
     private final StoredEntries stored = new StoredEntries();
     private final Set<StatedBalance> balances = new HashSet<>();
     private final Set<Closing> closings = new HashSet<>();
+    private final Set<LocalDate> closedDays = new HashSet<>();
     private LocalDate latest = LocalDate.MIN;
     private long total;
     private long backdated;
@@ -52,6 +56,7 @@ public final class BankHistory {
     /**
      * @param dailySums of all stored lines
      * @param entries at least those on the dates of the statements to add, in the order in which they were stored
+     * @param balances in that order, too
      */
     public BankHistory(
             Source source, Map<LocalDate, Long> dailySums, List<Entry> entries, List<StatedBalance> balances) {
@@ -63,74 +68,130 @@ public final class BankHistory {
     }
 
     /**
+     * Adds the statements of one import, oldest first. One that does not fit is tried again after the others, because the balances of a
+     * day do not always tell the order of its files.
+     *
+     * @param knownFile whether the same bytes were imported before. They can then add only lines that an earlier release has dropped
+     * @throws Refusal if one leaves a gap or is ambiguous
+     */
+    public List<Addition> addAll(List<SourceStatement> statements, boolean knownFile) {
+        var added = new ArrayList<Addition>();
+        for (List<SourceStatement> day : byClosingDate(statements)) {
+            var waiting = new ArrayDeque<>(day);
+            for (int failures = 0; !waiting.isEmpty(); ) {
+                SourceStatement next = waiting.remove();
+                try {
+                    added.add(add(withBackdatedLines(next), knownFile));
+                    failures = 0;
+                } catch (Refusal refusal) {
+                    waiting.add(next);
+                    if (++failures > waiting.size()) {
+                        throw refusal.in(next.file());
+                    }
+                }
+            }
+        }
+        requireLatestBalance();
+        return added;
+    }
+
+    private static Collection<List<SourceStatement>> byClosingDate(List<SourceStatement> statements) {
+        return statements.stream()
+                .collect(Collectors.groupingBy(
+                        statement -> Optional.ofNullable(statement.closing()).map(StatedBalance::date),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
+    }
+
+    /**
      * An MT940 line may have only a value date, which can precede the source's start although the line was booked later. That is
      * certain if the statement opens with the latest confirmed balance, and exactly these lines are missing.
      *
      * @return the statement to {@link #add}
      */
-    public SourceStatement withBackdatedLines(SourceStatement statement) {
+    SourceStatement withBackdatedLines(SourceStatement statement) {
         StatedBalance closing = statement.closing();
-        long earlier = sum(statement.earlier());
+        long earlier = Overlap.sum(statement.earlier());
         return closing != null
                         && earlier != 0
                         && !balances.isEmpty()
-                        && continues(statement, closing)
-                        && gap(closing, pair(statement).unknown()) == earlier
+                        && Objects.equals(statement.opening(), total)
+                        && !closing.date().isBefore(latest)
+                        && overlap(statement, closing).gap() == earlier
                 ? statement.withEarlierLines()
                 : statement;
     }
 
-    /** Whether each of its lines has a stored entry with its date and amount. */
-    public boolean covers(SourceStatement statement) {
-        return pair(statement).unknown().isEmpty();
+    Addition add(SourceStatement statement) {
+        return add(statement, false);
     }
 
-    /**
-     * Adds a statement to this history.
-     *
-     * @throws Refusal if its closing balance shows a gap
-     */
-    public Addition add(SourceStatement statement) {
+    private Addition add(SourceStatement statement, boolean knownFile) {
+        var nothing = new Addition(statement, List.of(), null);
         StatedBalance closing = statement.closing();
         if (closing == null) {
-            return Addition.NONE;
+            return nothing;
         }
         var balance =
                 new StatedBalance(closing.date(), closing.amount(), fingerprint(statement, closing), closing.interim());
-        StoredEntries.Pairing pairing = pair(statement);
-        if (balances.contains(balance) && !pairing.otherText()) {
-            return Addition.NONE;
+        Overlap overlap = overlap(statement, closing);
+        boolean seen = knownFile && overlap.isCovered();
+        if (seen && balances.stream().anyMatch(known -> Objects.equals(known.fingerprint(), balance.fingerprint()))) {
+            return nothing;
         }
-        long gap = gap(closing, pairing.unknown());
-        boolean allNew = onlyResembles(statement, closing, pairing);
-        if (gap == 0) {
-            backdated += closing.date().isBefore(latest) ? sum(pairing.unknown()) : 0;
-            return append(statement, allNew ? statement.lines() : pairing.unknown(), balance);
+        Overlap.Result result = overlap.resolve();
+        if (result instanceof Overlap.Result.Lines(List<Line> lines, boolean closes)) {
+            if (lines.isEmpty()
+                    && (seen
+                            || balances.contains(balance)
+                            || balance.interim() && closedDays.contains(closing.date()))) {
+                return nothing;
+            }
+            backdated += closing.date().isBefore(latest) ? Overlap.sum(lines) : 0;
+            return append(statement, lines, closes ? balance : null);
         }
-        if (statement.isReport()
-                && pairing.unknown().isEmpty()
-                && (isClosed(closing.date()) || opensDay(statement) || wasReached(statement, closing))) {
-            return Addition.NONE;
-        }
-        // A further statement of one day can repeat a date and amount of the previous one.
-        if (continues(statement, closing) && total + sum(statement.lines()) == closing.amount()) {
-            return append(statement, statement.lines(), balance);
-        }
-        if (pairing.unknown().isEmpty() && wasReached(statement, closing)) {
-            return allNew ? append(statement, statement.lines(), null) : Addition.NONE;
+        if (result instanceof Overlap.Result.Gap(long gap)) {
+            throw new Refusal(
+                    Refusal.Reason.STATEMENT_GAP,
+                    "The statement of " + closing.date() + " closes with " + source.format(closing.amount())
+                            + ", but the opening balance of "
+                            + source.name() + " and all lines through that date add up to "
+                            + source.format(closing.amount() - gap)
+                            + ": a gap of " + source.format(gap) + ". " + remedy(statement, gap),
+                    gap);
         }
         throw new Refusal(
-                Refusal.Reason.STATEMENT_GAP,
-                "The statement of " + closing.date() + " closes with " + source.format(closing.amount())
-                        + ", but the opening balance of "
-                        + source.name() + " and all lines through that date add up to "
-                        + source.format(closing.amount() - gap)
-                        + ": a gap of " + source.format(gap) + ". " + remedy(statement, gap),
-                gap);
+                Refusal.Reason.STATEMENT_AMBIGUOUS,
+                "The statement of " + closing.date()
+                        + " covers only a part of that day. Its lines have the amounts of stored ones,"
+                        + " and neither the texts nor the balances tell whether they are the same. Import a statement of the whole day instead.");
+    }
+
+    private Overlap overlap(SourceStatement statement, StatedBalance closing) {
+        LocalDate day = closing.date();
+        LocalDate first = statement.lines().stream()
+                .map(SourceStatement::date)
+                .min(Comparator.naturalOrder())
+                .orElse(day);
+        // Some banks end each report of a day with a closing balance.
+        boolean closed = latest.isAfter(day)
+                || closedDays.contains(day) && !stored.mayEndIn(day, Statement.Format.CAMT_052.name());
+        return new Overlap(
+                statement,
+                closing,
+                new Overlap.Known(
+                        stored,
+                        through(day),
+                        through(day.minusDays(1)),
+                        through(first.minusDays(1)),
+                        latest,
+                        closings.contains(new Closing(day, closing.amount())),
+                        closed));
     }
 
     private String remedy(SourceStatement statement, long gap) {
-        if (balances.isEmpty() && gap == sum(statement.earlier())) {
+        if (balances.isEmpty() && gap == Overlap.sum(statement.earlier())) {
             return "Its lines dated before the start, " + source.startDate()
                     + ", add up to that. Change the opening balance to " + source.format(source.openingBalance() + gap)
                     + ", so that it includes them.";
@@ -142,70 +203,12 @@ public final class BankHistory {
     }
 
     /**
-     * Whether the paired lines are other payments than the stored ones. The balance cannot tell if they cancel out. They are if the
-     * texts of one day differ. They also are if the statement starts at the latest balance and has further lines, but does not repeat
-     * the last stored ones, as an overlapping statement would.
-     */
-    private boolean onlyResembles(SourceStatement statement, StatedBalance closing, StoredEntries.Pairing pairing) {
-        List<Line> paired = pairing.paired();
-        if (sum(paired) != 0) {
-            return false;
-        }
-        boolean oneDay = paired.stream().map(SourceStatement::date).distinct().count() == 1;
-        boolean startsAtLatest = closing.amount() - sum(statement.lines()) == total
-                && !closing.date().isBefore(latest);
-        return (pairing.otherText() && oneDay)
-                || (startsAtLatest && !pairing.unknown().isEmpty() && !stored.endWith(paired));
-    }
-
-    /** Whether an earlier statement closed with this balance, or for a page, whether the stored lines of its day pass through it. */
-    private boolean wasReached(SourceStatement statement, StatedBalance closing) {
-        if (closings.contains(new Closing(closing.date(), closing.amount()))) {
-            return true;
-        }
-        long balance = through(closing.date());
-        for (long amount :
-                statement.continued() ? stored.amounts(closing.date()).reversed() : List.<Long>of()) {
-            balance -= amount;
-            if (balance == closing.amount()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean isClosed(LocalDate day) {
-        return balances.stream()
-                .anyMatch(known -> known.date().isAfter(day) || known.date().equals(day) && !known.interim());
-    }
-
-    private boolean opensDay(SourceStatement statement) {
-        return statement.lines().stream()
-                .map(SourceStatement::date)
-                .min(Comparator.naturalOrder())
-                .filter(first -> Objects.equals(statement.opening(), through(first.minusDays(1))))
-                .isPresent();
-    }
-
-    private StoredEntries.Pairing pair(SourceStatement statement) {
-        return stored.pair(statement.lines(), statement.layout());
-    }
-
-    private long gap(StatedBalance closing, List<Line> unknown) {
-        return closing.amount() - Math.addExact(through(closing.date()), sum(unknown));
-    }
-
-    private boolean continues(SourceStatement statement, StatedBalance closing) {
-        return Objects.equals(statement.opening(), total) && !closing.date().isBefore(latest);
-    }
-
-    /**
      * Call it after the last statement of a file. A later balance was reached without the lines that older statements have added, so
      * they must cancel out. Otherwise they are known lines with another date, and no further statement would fit.
      *
      * @throws Refusal if they do not
      */
-    public void requireLatestBalance() {
+    void requireLatestBalance() {
         if (backdated != 0) {
             throw new Refusal(
                     Refusal.Reason.STATEMENT_GAP,
@@ -228,21 +231,22 @@ public final class BankHistory {
         if (balance != null) {
             remember(balance);
         }
-        return new Addition(entries, balance);
+        return new Addition(statement, entries, balance);
     }
 
     private void remember(StatedBalance balance) {
         balances.add(balance);
         closings.add(new Closing(balance.date(), balance.amount()));
+        if (balance.interim()) {
+            closedDays.remove(balance.date());
+        } else {
+            closedDays.add(balance.date());
+        }
         latest = balance.date().isAfter(latest) ? balance.date() : latest;
     }
 
     private long through(LocalDate date) {
         return dailySums.tailMap(date, false).values().stream().reduce(total, Math::subtractExact);
-    }
-
-    private static long sum(List<Line> lines) {
-        return lines.stream().mapToLong(Line::amount).sum();
     }
 
     private static UUID fingerprint(SourceStatement statement, StatedBalance closing) {

@@ -10,6 +10,7 @@ public final class Refusal extends RuntimeException {
         STATEMENT_UNBALANCED,
         CLOSING_BALANCE_NEEDED,
         STATEMENT_GAP,
+        STATEMENT_AMBIGUOUS,
         LINE_DIFFERS,
         SUMS_DIFFER,
         NOT_MATCHABLE,
@@ -36,10 +37,12 @@ public final class Refusal extends RuntimeException {
         try {
             step.run();
         } catch (Refusal refusal) {
-            throw file.isEmpty()
-                    ? refusal
-                    : new Refusal(refusal.reason, file + ": " + refusal.getMessage(), refusal.gap);
+            throw refusal.in(file);
         }
+    }
+
+    Refusal in(String file) {
+        return file.isEmpty() ? this : new Refusal(reason, file + ": " + getMessage(), gap);
     }
 
     public Reason reason() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the number of other lines
  * @param earlier the skipped lines from before the start, dated at the statement's end
  * @param layout its format, and for other CSV its mapping. Only within one layout does a line always have the same text
+ * @param follows whether it begins with an intermediate balance, and its previous page is not in the file
  * @param continued whether it ends with an intermediate balance, and its next page is not in the file
  * @param file the name of the file with its last page; empty if that has none
  */
@@ -30,6 +31,7 @@ public record SourceStatement(
         int skipped,
         List<Line> earlier,
         @Nullable String layout,
+        boolean follows,
         boolean continued,
         String file) {
 
@@ -39,7 +41,7 @@ public record SourceStatement(
     private static final int MAX_OTHER_ACCOUNTS = 100;
 
     public SourceStatement(@Nullable Long opening, @Nullable StatedBalance closing, List<Line> lines, int skipped) {
-        this(opening, closing, lines, skipped, List.of(), null, false, "");
+        this(opening, closing, lines, skipped, List.of(), null, false, false, "");
     }
 
     /** @param otherAccounts the first accounts and currencies whose statements were skipped */
@@ -103,6 +105,7 @@ public record SourceStatement(
                 pages.stream().mapToInt(SourceStatement::skipped).sum(),
                 pages.stream().flatMap(page -> page.earlier.stream()).toList(),
                 last.layout,
+                pages.getFirst().follows,
                 last.continued,
                 last.file);
     }
@@ -135,8 +138,8 @@ public record SourceStatement(
                     Refusal.Reason.MALFORMED, "The statement ends on " + end + ", more than a year from now.");
         }
         if (closing != null
-                && statement.format() == Statement.Format.CAMT_052
-                && (statement.page().continues() || !end.isBefore(today))) {
+                && (statement.page().continues()
+                        || statement.format() == Statement.Format.CAMT_052 && !end.isBefore(today))) {
             closing = new StatedBalance(end, closing.amount(), null, true);
         }
         Long opening = statement.opening();
@@ -165,13 +168,26 @@ public record SourceStatement(
                         + (statement.format() == Statement.Format.MAPPED_CSV
                                 ? "/" + Objects.hashCode(source.mapping())
                                 : ""),
+                statement.page().follows(),
                 statement.page().continues() || statement.format() == Statement.Format.CAMT_052,
                 file);
+    }
+
+    /** The days whose stored lines it must be compared with. */
+    public Stream<LocalDate> dates() {
+        return Stream.concat(
+                Stream.concat(lines.stream(), earlier.stream()).map(SourceStatement::date),
+                closing == null ? Stream.empty() : Stream.of(closing.date()));
     }
 
     /** Whether it is an intraday report, which can end after any line of its day. */
     boolean isReport() {
         return Statement.Format.CAMT_052.name().equals(layout);
+    }
+
+    /** Whether it can begin after any line of its day. */
+    boolean isPart() {
+        return follows || isReport();
     }
 
     SourceStatement withEarlierLines() {
@@ -182,6 +198,7 @@ public record SourceStatement(
                 skipped - earlier.size(),
                 List.of(),
                 layout,
+                follows,
                 continued,
                 file);
     }

@@ -6,74 +6,66 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/** Sorts statements by date, and joins their pages. Within a day, a file keeps its order, and files are chained by their balances. */
+/** Sorts statements by date, and joins their pages. Within a day, a file keeps its order, and {@link DayOrder} sorts the files. */
 final class StatementOrder {
-
-    /** What one file has about one day. */
-    private record Run(List<Statement> pages) {
-        Statement first() {
-            return pages.getFirst();
-        }
-
-        boolean changesBalance() {
-            return !Objects.equals(first().opening(), pages.getLast().closing());
-        }
-
-        boolean endsStatement() {
-            return first().page().follows() && !pages.getLast().page().continues();
-        }
-
-        /** 0 for the next page, 1 for the next statement, otherwise 2. */
-        int distance(@Nullable Statement previous) {
-            if (previous == null || first().page().follows()) {
-                return previous != null && first().follows(previous) ? 0 : 2;
-            }
-            return Objects.equals(first().opening(), previous.closing()) ? 1 : 2;
-        }
-    }
 
     private StatementOrder() {}
 
     /** @return the pages of each statement, oldest first */
     static List<List<Statement>> of(Source source, List<List<Statement>> files) {
-        var days = new TreeMap<LocalDate, List<Run>>();
+        var days = new TreeMap<LocalDate, List<List<Statement>>>();
         for (List<Statement> file : files) {
             var own = new TreeMap<LocalDate, List<Statement>>();
-            join(file)
+            join(file, page -> true)
                     .forEach(pages -> own.computeIfAbsent(end(source, pages.getLast()), any -> new ArrayList<>())
                             .addAll(pages));
             own.forEach((day, pages) ->
-                    days.computeIfAbsent(day, any -> new ArrayList<>()).add(new Run(pages)));
+                    days.computeIfAbsent(day, any -> new ArrayList<>()).add(pages));
         }
         var ordered = new ArrayList<Statement>();
-        for (List<Run> runs : days.values()) {
-            while (!runs.isEmpty()) {
-                Run next = next(runs, ordered.isEmpty() ? null : ordered.getLast());
-                runs.remove(next);
-                ordered.addAll(next.pages);
-            }
+        // A report that overlaps another is no next page, even if the balances agree.
+        Set<Statement> separate = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (List<List<Statement>> day : days.values()) {
+            separate.addAll(overlapping(day));
+            DayOrder.of(day, ordered.isEmpty() ? null : ordered.getLast()).forEach(ordered::addAll);
         }
-        return join(ordered);
+        return join(ordered, page -> !separate.contains(page));
     }
 
-    private static Run next(List<Run> runs, @Nullable Statement previous) {
-        var reached = new HashSet<@Nullable Long>();
-        runs.stream()
-                .filter(Run::changesBalance)
-                .forEach(run -> reached.add(run.pages.getLast().closing()));
-        return Collections.min(
-                runs,
-                Comparator.<Run>comparingInt(run -> run.distance(previous))
-                        .thenComparing(run -> reached.contains(run.first().opening()))
-                        .thenComparing(run -> run.first().page().follows())
-                        .thenComparing(Run::endsStatement)
-                        .thenComparing(Run::changesBalance));
+    /** The first pages of those reports whose first line is also in a report with other content. */
+    private static List<Statement> overlapping(List<List<Statement>> files) {
+        if (files.size() == 1) {
+            return List.of();
+        }
+        var contents = new HashMap<Place, Set<Integer>>();
+        for (Statement page : files.stream().flatMap(List::stream).toList()) {
+            List<Place> places = placesOfReport(page);
+            int content = places.hashCode();
+            places.forEach(place ->
+                    contents.computeIfAbsent(place, any -> new HashSet<>()).add(content));
+        }
+        return files.stream()
+                .map(List::getFirst)
+                .filter(page -> placesOfReport(page).stream()
+                        .limit(1)
+                        .anyMatch(
+                                first -> contents.getOrDefault(first, Set.of()).size() > 1))
+                .toList();
+    }
+
+    private static List<Place> placesOfReport(Statement page) {
+        return page.format() == Statement.Format.CAMT_052 && page.opening() instanceof Long opening
+                ? Place.of(opening, page.lines())
+                : List.of();
     }
 
     /** A bank's file without a date comes last, where the operator's closing balance applies. */
@@ -88,10 +80,12 @@ final class StatementOrder {
                 .orElse(LocalDate.MIN);
     }
 
-    private static List<List<Statement>> join(List<Statement> pages) {
+    private static List<List<Statement>> join(List<Statement> pages, Predicate<Statement> mayFollow) {
         var statements = new ArrayList<List<Statement>>();
         for (Statement page : pages) {
-            if (statements.isEmpty() || !page.follows(statements.getLast().getLast())) {
+            if (statements.isEmpty()
+                    || !mayFollow.test(page)
+                    || !page.follows(statements.getLast().getLast())) {
                 statements.add(new ArrayList<>());
             }
             statements.getLast().add(page);

@@ -75,6 +75,7 @@ class ImportApi {
                 "409 line-differs",
                 "409 source-retired",
                 "409 statement-gap",
+                "409 statement-ambiguous",
                 "422 closing-balance-needed",
                 "422 malformed",
                 "422 mapping-needed",

@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One import: stores the new lines of its statements, and counts them. The caller holds the source's lock. */
@@ -58,28 +57,17 @@ final class ImportRun {
         this.previewed = new ProviderHistory(source);
     }
 
-    /** @param knownFile then it can add only lines that have no stored entry, such as those that release 0.3.0 dropped from pages */
     void addBank(List<SourceStatement> file, boolean knownFile) {
         BankHistory history = store.bankHistory(
-                source,
-                file.stream()
-                        .flatMap(statement -> Stream.concat(statement.lines().stream(), statement.earlier().stream()))
-                        .map(Line::bookingDate)
-                        .collect(Collectors.toSet()));
-        for (SourceStatement read : file) {
-            Refusal.naming(read.file(), () -> {
-                SourceStatement statement = history.withBackdatedLines(read);
-                BankHistory.Addition addition =
-                        knownFile && history.covers(statement) ? BankHistory.Addition.NONE : history.add(statement);
-                insert(addition.entries());
-                state(addition.balance());
-                count(statement, addition.entries().size());
-                if (!addition.entries().isEmpty()) {
-                    layouts.add(statement.layout());
-                }
-            });
+                source, file.stream().flatMap(SourceStatement::dates).collect(Collectors.toSet()));
+        for (BankHistory.Addition addition : history.addAll(file, knownFile)) {
+            insert(addition.entries());
+            state(addition.balance());
+            count(addition.statement(), addition.entries().size());
+            if (!addition.entries().isEmpty()) {
+                layouts.add(addition.statement().layout());
+            }
         }
-        history.requireLatestBalance();
     }
 
     void addProvider(SourceStatement statement) {

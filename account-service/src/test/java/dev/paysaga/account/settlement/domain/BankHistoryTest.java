@@ -86,14 +86,20 @@ class BankHistoryTest {
     @CsvSource(delimiter = '|', textBlock = """
             another format of a day that nets to zero | MT940 0 5:a -5:b; CAMT_053 0 -5:y 5:x              | a b
             the same format with other texts          | MT940 0 5:a -5:b; MT940 0 5:c -5:d                 | a b c d
-            an overlap in another format              | MT940 0 4:a 5:b -5:c; CAMT_053 4 5:x -5:y 7:d      | a b c d
+            an overlap in another format              | MT940 0 4:a 5:b -5:c; CAMT_053 4 5:x -5:y 7:d      | a b c ambiguous
             an overlap in the same format             | MT940 0 4:a 5:b -5:c; MT940 4 5:b -5:c 7:d         | a b c d
             a sequel in another format                | MT940 0 5:a -5:b 4:c; CAMT_053 4 5:d -5:e 7:f      | a b c d e f
-            a sequel with the same texts              | MT940 0 5:a -5:b 4:c; MT940 4 5:a -5:b 7:d         | a b c a b d
+            a sequel with the same texts              | MT940 0 5:a -5:b 4:c; MT940 4 5:a -5:b 7:d         | a b c ambiguous
             a sequel that repeats the first statement | MT940 0 5:a; MT940 5 -5:b; MT940 0 5:c             | a b c
             a late statement from the middle          | MT940 0 5:a -5:b 4:c; MT940 4 7:f; MT940 4 5:d -5:e | a b c f d e
             a text that the bank has changed          | MT940 0 5:a; MT940 0 5:x 7:b                       | a b
             one changed text on a day that is swept   | MT940 0 5:a 4:b -9:c; MT940 0 5:a 4:x -9:c         | a b c
+            a second report with an equal line        | CAMT_052 0 25:a; CAMT_052 25 25:b                  | a b
+            the same with an equal text               | CAMT_052 0 25:a; CAMT_052 25 25:a                  | a a
+            an overlap that ends with an equal line   | CAMT_052 0 25:a 25:b; CAMT_052 25 25:b 25:c        | a b c
+            a report after a gap                      | CAMT_052 0 5:a 5:b -9:c; CAMT_052 5 5:d            | a b c ambiguous
+            a changed text on lines that cancel out   | MT940 0 4:a 5:b -5:c; MT940 0 4:a 5:x -5:c         | a b c
+            an equal payment on a day with debits     | CAMT_052 0 5:a 9:b 5:c -5:d; CAMT_052 14 5:a       | a b c d a
             a second sweep with the same text         | MT940 0 5:a -5:b; MT940 0 5:c -5:b                 | a b c b
             """)
     void lines_that_cancel_out_are_known_only_if_they_are_the_same(String name, String files, String stored) {
@@ -114,13 +120,35 @@ class BankHistoryTest {
                     .statements()
                     .getFirst();
 
-            history.add(statement)
-                    .entries()
-                    .forEach(entry -> texts.add(entry.line().details().text()));
+            try {
+                history.add(statement)
+                        .entries()
+                        .forEach(entry -> texts.add(entry.line().details().text()));
+            } catch (Refusal refusal) {
+                texts.add(refusal.reason() == Refusal.Reason.STATEMENT_AMBIGUOUS ? "ambiguous" : "gap");
+                continue;
+            }
 
             assertThat(history.add(statement).entries()).as("repeated").isEmpty();
         }
         assertThat(texts).as(name).containsExactly(stored.split(" ", -1));
+    }
+
+    @Test
+    void a_report_continues_a_day_whose_lines_have_no_known_format() {
+        List<BankHistory.Entry> morning = Stream.of(25L, 40L, -25L)
+                .map(amount -> new BankHistory.Entry(START, amount, 0, null))
+                .toList();
+        var stored = new BankHistory(BANK, Map.of(START, 40L), morning, List.of(new StatedBalance(START, 40, null)));
+        var evening = new Statement(
+                Statement.Format.CAMT_052, "XX01", "EUR", 40L, 65L, START, 0, List.of(line(0, 25, "DEP-2")));
+
+        SourceStatement read = SourceStatement.select(
+                        BANK, List.of(new StatementFiles.File("", List.of(evening))), null, START.plusDays(1))
+                .statements()
+                .getFirst();
+
+        assertThat(stored.add(read).entries()).hasSize(1);
     }
 
     @Test

@@ -47,6 +47,7 @@ class StatementOrderTest {
             053 1 0 25 -25 40-; -053 1 40 25 -25 70; 940 1 0 25 -25 40 25 -25 70 | 6
             053 1 0 5-; -053 1 5 -5; 940 1 0 5-; -940 1 5 -5; 052 1 0 5-       | 2
             052 1 0 5-; 052 1 0 5 7-; 053 1 0 9 7 5; 053 2 21 5                | 4
+            052 1 0 5-; -052 1 5 -5-; -052 1 0 5-; -052 1 5 -5                 | 4
             052 1 0 5-; -052 1 5 5-; 053 1 0 5 5 5                             | 3
             """)
     void files_in_any_order_add_each_line_once(String files, int lines) {
@@ -80,13 +81,9 @@ class StatementOrderTest {
         List<StatementFiles.File> files = texts.stream()
                 .map(text -> new StatementFiles.File("", List.of(statement(text))))
                 .toList();
-        int added = 0;
-        for (SourceStatement statement :
-                SourceStatement.select(BANK, files, null, START).statements()) {
-            added += history.add(statement).entries().size();
-        }
-        history.requireLatestBalance();
-        return added;
+        return history.addAll(SourceStatement.select(BANK, files, null, START).statements(), false).stream()
+                .mapToInt(addition -> addition.entries().size())
+                .sum();
     }
 
     /** Each format has its own texts. */

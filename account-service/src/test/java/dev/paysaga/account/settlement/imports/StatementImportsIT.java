@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.settlement.SettlementTestBase;
+import dev.paysaga.sandbox.BankStatement;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -82,6 +84,35 @@ class StatementImportsIT extends SettlementTestBase {
 
         assertThat(Stream.of(morning, evening, morning, evening).map(file -> imported(bank, "", file)))
                 .containsExactly(2, 2, 0, 0);
+    }
+
+    @Test
+    void a_second_report_with_an_equal_payment_adds_it_also_if_an_older_release_took_it_for_known() {
+        createSources(0);
+        String evening = intraday(2500, "DEP-2");
+        assertThat(Stream.of(intraday(0, "DEP-1"), evening).map(file -> imported(bank, "", file)))
+                .containsExactly(1, 1);
+        jdbc.sql("""
+                delete from line_details where text = 'DEP-2';
+                delete from statement_lines where line_id not in (select line_id from line_details);
+                delete from stated_balances where balance = 5000
+                """).update();
+
+        assertThat(values(json(upload(bank, "", evening)), "knownFile", "newLines"))
+                .isEqualTo("true 1");
+
+        assertThat(imported(bank, "", evening)).isZero();
+        assertThat(values(proofOfSource(bank, ""), "status", "stated")).isEqualTo("PROVEN 5000");
+    }
+
+    private String intraday(long opening, String text) {
+        LocalDate day = LocalDate.of(2025, 3, 10);
+        return BankStatement.balanced("XX012345", "EUR", day, List.of(new BankStatement.Entry(day, 2500, text)))
+                .camt(opening)
+                .replace("EUR", currency)
+                .replace("camt.053", "camt.052")
+                .replace("BkToCstmrStmt>", "BkToCstmrAcctRpt>")
+                .replace("Stmt>", "Rpt>");
     }
 
     @Test
