@@ -6,8 +6,8 @@
 @param Frame frame
 @param UUID line
 @param List<CandidateItem> transfers
-<h2>Open transfers of the same amount</h2>
-<p>If the line is one of these, match the two. That account has already been credited or debited.</p>
+<h2>Open transfers that it may be</h2>
+<p>If the line is one of these, match the two. That account has already been credited or debited. If the amounts differ, only the difference stays in suspense.</p>
 <div class="choices">
 @for(var transfer : transfers)
 <form class="card" method="post" action="${frame.root()}/finance/open">

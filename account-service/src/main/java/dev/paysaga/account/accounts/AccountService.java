@@ -150,9 +150,8 @@ public final class AccountService {
             throw Problem.of(
                     HttpStatus.CONFLICT,
                     "already-assigned",
-                    "An operator has already posted " + Amounts.format(gain, locked.currency()) + " to "
-                            + locked.accountId() + " from a bank line that names " + number
-                            + ". If this is other money, use another number.");
+                    "An operator has already posted money to " + locked.accountId() + " from a bank line that names "
+                            + number + ". If this is other money, use another number.");
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.payment.domain.AttemptPolicy;
-import dev.paysaga.account.payment.domain.CardContext;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.Reactions;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
+import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
+import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.account.shared.AccountProperties;
 import dev.paysaga.account.suspense.SuspendedLines;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
@@ -144,7 +144,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
                         locked.adjustedBy(workOrder.id()),
                         locked.postings().adjustable(command.getAccount()));
                 return Adjustments.unlessPaidTwice(
-                        decided, workOrder, account -> lines.openTransfer(workOrder.orderId(), account));
+                        decided, workOrder, account -> lines.objection(workOrder.orderId(), account));
             }
         }
         return null;

@@ -57,8 +57,10 @@ final class LedgerScan {
     private final JdbcClient jdbc;
     private final ExpectedStore expected;
     private final LineStore lines;
+    private final SourceStore sources;
 
-    LedgerScan(JdbcClient jdbc, ExpectedStore expected, LineStore lines) {
+    LedgerScan(JdbcClient jdbc, ExpectedStore expected, LineStore lines, SourceStore sources) {
+        this.sources = sources;
         this.jdbc = jdbc;
         this.expected = expected;
         this.lines = lines;
@@ -95,14 +97,16 @@ final class LedgerScan {
                         new Cursor(after.settled(), row.getString("position"), row.getLong("seq")),
                         row.getBoolean("unknown") ? posted(row) : null))
                 .list();
-        lines.wake(expected.add(
+        List<ExpectedTransfer> added = expected.add(
                 withDepositNumbers(page.stream()
                                 .map(Row::unknown)
                                 .filter(Objects::nonNull)
                                 .toList())
                         .stream()
                         .flatMap(transfer -> ExpectedTransfer.of(source, transfer).stream())
-                        .toList()));
+                        .toList());
+        lines.wake(added);
+        lines.wakeNaming(added, sources::list);
         Optional<Cursor> next = page.size() < PAGE_SIZE
                 ? Optional.empty()
                 : Optional.of(page.getLast().cursor());

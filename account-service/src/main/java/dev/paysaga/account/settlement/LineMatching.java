@@ -73,12 +73,10 @@ public final class LineMatching {
         }
     }
 
-    /** Has the providers' waiting lines matched again, since an earlier release can have left lines that this one matches. */
+    /** Has the waiting lines matched again, since an earlier release can have left lines that this one matches. */
     void reconsider() {
         paced(now -> {
-            sources.list().stream()
-                    .filter(source -> source.providerAccountId() != null)
-                    .forEach(source -> lines.wake(source.name()));
+            lines.wakeAll();
             return now;
         });
     }
@@ -91,6 +89,7 @@ public final class LineMatching {
         }
         Instant cutoff = sources.now();
         all.forEach(this::scan);
+        paced(now -> lines.noteAssignments());
         boolean worked = false;
         // Providers first: their payouts are what banks' lines match.
         for (Source source : all.stream()

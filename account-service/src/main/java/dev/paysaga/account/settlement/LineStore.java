@@ -3,9 +3,13 @@ package dev.paysaga.account.settlement;
 import static dev.paysaga.account.ledger.SqlConstants.text;
 import static dev.paysaga.saga.jdbc.Rows.column;
 
+import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.AccountRole;
+import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.domain.ExpectedTransfer;
 import dev.paysaga.account.settlement.domain.MatchDecision.LineChange;
+import dev.paysaga.account.settlement.domain.Matching;
+import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.account.settlement.domain.StatementLine;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.saga.jdbc.BatchStatement;
@@ -18,8 +22,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,6 +35,9 @@ import org.springframework.stereotype.Component;
 /** The imported lines in {@code statement_lines}, with their {@code line_details}. */
 @Component
 public final class LineStore {
+
+    /** The waiting lines whose text is searched for a new deposit's number. An older one waits for its deadline or an operator. */
+    private static final int MOST_SEARCHED = 1000;
 
     private static final String WAITING = "(%s, %s)".formatted(text(Status.OPEN), text(Status.SUSPENDED));
 
@@ -132,6 +142,76 @@ public final class LineStore {
                 .param(ids.toArray(UUID[]::new))
                 .query(LineStore::line)
                 .list();
+    }
+
+    /**
+     * Remembers a transfer of each of these lines, and finds the waiting lines that have named any of them.
+     *
+     * @param named transfers by line
+     */
+    List<StatementLine> otherParts(String source, Map<UUID, List<UUID>> named) {
+        if (named.isEmpty()) {
+            return List.of();
+        }
+        List<UUID> ids = List.copyOf(named.keySet());
+        jdbc.sql("""
+                insert into payment_parts select * from unnest(?::uuid[], ?::uuid[]) on conflict (line_id) do update set transfer_id = excluded.transfer_id
+                """)
+                .params(
+                        ids.toArray(UUID[]::new),
+                        column(
+                                ids,
+                                UUID[]::new,
+                                id -> named.getOrDefault(id, List.of()).getFirst()))
+                .update();
+        return jdbc.sql(LINE.formatted(
+                        "line_id = any(array(select line_id from payment_parts where transfer_id = any(?))) and source = ? and status in "
+                                + WAITING))
+                .params(named.values().stream().flatMap(List::stream).toArray(UUID[]::new), source)
+                .query(LineStore::line)
+                .list();
+    }
+
+    private List<StatementLine> newestWaiting(String source) {
+        return jdbc.sql(LINE.formatted(
+                        "status in " + WAITING + " and source = ? order by imported_at desc limit " + MOST_SEARCHED))
+                .param(source)
+                .query(LineStore::line)
+                .list();
+    }
+
+    /** Has the waiting lines matched again that name one of these deposits or withdrawals, whatever their amounts. */
+    void wakeNaming(List<ExpectedTransfer> transfers, Supplier<List<Source>> sources) {
+        Set<String> numbers = transfers.stream()
+                .filter(transfer -> transfer.kind().isNumbered())
+                .map(ExpectedTransfer::lookup)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        if (numbers.isEmpty()) {
+            return;
+        }
+        Set<Integer> lengths = numbers.stream().map(String::length).collect(Collectors.toSet());
+        UUID[] naming = sources.get().stream()
+                .filter(source -> source.providerAccountId() == null)
+                .flatMap(source -> newestWaiting(source.name()).stream()
+                        .filter(line ->
+                                Matching.lookups(source, line, lengths).stream().anyMatch(numbers::contains)))
+                .map(StatementLine::id)
+                .toArray(UUID[]::new);
+        jdbc.sql("update statement_lines set due_at = imported_at where line_id = any(?) and status in " + WAITING)
+                .param(naming)
+                .update();
+    }
+
+    /** Notes where the money of resolved lines went, so that a deposit finds those of its account. */
+    int noteAssignments() {
+        return jdbc.sql("""
+                update statement_lines l set assigned_to = coalesce((
+                    select case when t.debit_account like '%s%%' then t.credit_account else t.debit_account end
+                    from transfers t where t.work_order_id = l.work_order_id and t.kind <> %s), '')
+                where status = %s and assigned_to is null
+                """.formatted(Account.suspense(""), text(Transfer.Kind.ADJUSTMENT), text(Status.RESOLVED)))
+                .update();
     }
 
     /** The lines that have one of these as their reference or transaction id. */

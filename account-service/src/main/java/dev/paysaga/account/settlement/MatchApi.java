@@ -83,7 +83,7 @@ class MatchApi {
 
     @GetMapping("/v1/statement-lines/{lineId}/candidates")
     @PreAuthorize(Scopes.OPS_READ)
-    @ApiOperation("Lists up to 20 open transfers with the amount of an unmatched line, nearest date first")
+    @ApiOperation("Lists up to 20 open transfers that an unmatched line names or has the amount of")
     Candidates candidates(@PathVariable UUID lineId) {
         if (lines.view(lineId).isEmpty()) {
             throw Problem.notFound("Statement line " + lineId);

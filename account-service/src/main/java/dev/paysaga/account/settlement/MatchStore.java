@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -108,7 +109,14 @@ public final class MatchStore {
                         .stream()
                         .map(payments::complete)
                         .toList();
-        return new Matching.Candidates(transfers, counterparts, payments, sources);
+        List<StatementLine> parts = lines.otherParts(source.name(), Matching.partsOf(source, batch, transfers));
+        if (!parts.isEmpty()) {
+            transfers.addAll(expected.withLookups(parts.stream()
+                    .flatMap(line -> Matching.lookups(source, line, lengths).stream())
+                    .collect(Collectors.toSet())));
+        }
+        return new Matching.Candidates(
+                transfers, Stream.concat(counterparts.stream(), parts.stream()).toList(), payments, sources);
     }
 
     /**

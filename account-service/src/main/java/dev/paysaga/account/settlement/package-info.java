@@ -4,7 +4,7 @@
  *
  * <p>Uses: cards, ledger, provider, shared, suspense
  *
- * <p>Owns: expected_transfers, line_details, manual_matches, reversed_lines, source_progress, stated_balances,
+ * <p>Owns: expected_transfers, line_details, manual_matches, payment_parts, reversed_lines, source_progress, stated_balances,
  * statement_imports, statement_lines, statement_sources
  *
  * <p>Reads: accounts, balance_rollups, card_payments, deposits, ledger_rollup, payments, provider_references,

@@ -144,9 +144,94 @@ class SettlementControlsIT extends FinanceTestBase {
 
         assertThat(problem(deposit("w", "DEP-1002", 300), 409)).isEqualTo("already-assigned");
         assertThat(problem(withdraw("w", "OUT-7", 100), 409)).isEqualTo("already-assigned");
+        assertThat(problem(deposit("w", "DEP-1002", 320), 409)).isEqualTo("already-assigned");
         deposit("w", "DEP-100", 300).expectStatus().isCreated();
 
         assertThat(wallet()).isEqualTo("500/0");
+    }
+
+    @Test
+    void a_short_payment_matches_its_deposit_and_a_later_part_cannot_be_credited_on_top() {
+        createSource(0).expectStatus().isCreated();
+        open("w", "WALLET", "EUR").expectStatus().isCreated();
+        deposit("w", "DEP-2001", 1000).expectStatus().isCreated();
+
+        importAndMatch("9,50", "9,50 Top-up DEP-2001");
+        assertThat(lines().findValuesAsString("suspended")).containsExactly("-50");
+        importAndMatch("10,00", "9,50 Top-up DEP-2001", "0,50 Rest of DEP-2001");
+
+        assignToWallet(1).expectStatus().isEqualTo(409);
+        assignToWallet(0).expectStatus().isOk();
+        assignToWallet(1).expectStatus().isOk();
+        assertThat(wallet()).isEqualTo("1000/0");
+        assertThat(bankBalance()).isEqualTo(-1000);
+        assertLedgerBalances();
+    }
+
+    @Test
+    void a_line_takes_the_deposits_that_it_names_as_they_are_recorded() {
+        createSource(0).expectStatus().isCreated();
+        open("w", "WALLET", "EUR").expectStatus().isCreated();
+        importAndMatch("10,00", "10,00 DEP-1 and DEP-2");
+
+        deposit("w", "DEP-1", 600).expectStatus().isCreated();
+        assignToWallet(0).expectStatus().isEqualTo(409);
+        matching.run();
+        assertThat(lines().findValuesAsString("suspended")).containsExactly("400");
+        deposit("w", "DEP-2", 400).expectStatus().isCreated();
+        matching.run();
+
+        assertThat(lines().findValuesAsString("status")).containsExactly("MATCHED");
+        assertThat(lines().at("/0/transferIds")).hasSize(2);
+        assertThat(bankBalance()).isEqualTo(-1000);
+    }
+
+    @Test
+    void a_short_payment_with_a_misspelled_number_can_only_be_matched() {
+        createSource(0).expectStatus().isCreated();
+        open("w", "WALLET", "EUR").expectStatus().isCreated();
+        deposit("w", "DEP-2001", 1000).expectStatus().isCreated();
+        importAndMatch("9,50", "9,50 dep 2001");
+        String line = lines().at("/0/lineId").asString();
+
+        assignToWallet(0).expectStatus().isEqualTo(409);
+        String deposit = json(get(OPS, "/v1/statement-lines/" + line + "/candidates"), 200)
+                .at("/transfers/0/transferId")
+                .asString();
+        post(ALICE, "/v1/matches", "{'lines': ['" + line + "'], 'transfers': ['" + deposit + "'], 'note': 'fee'}")
+                .expectStatus()
+                .isCreated();
+
+        assertThat(lines().findValuesAsString("suspended")).containsExactly("-50");
+        assertThat(wallet()).isEqualTo("1000/0");
+    }
+
+    @Test
+    void an_excess_that_is_a_further_deposit_can_only_be_matched() {
+        createSource(0).expectStatus().isCreated();
+        open("w", "WALLET", "EUR").expectStatus().isCreated();
+        deposit("w", "DEP-1", 600).expectStatus().isCreated();
+        deposit("w", "DEP-2", 400).expectStatus().isCreated();
+        importAndMatch("10,00", "10,00 DEP-1");
+        String line = lines().at("/0/lineId").asString();
+
+        assignToWallet(0).expectStatus().isEqualTo(409);
+        String deposit = json(get(OPS, "/v1/statement-lines/" + line + "/candidates"), 200)
+                .at("/transfers/0/transferId")
+                .asString();
+        post(ALICE, "/v1/matches", "{'lines': ['" + line + "'], 'transfers': ['" + deposit + "'], 'note': 'both'}")
+                .expectStatus()
+                .isCreated();
+
+        assertThat(lines().findValuesAsString("status")).containsExactly("MATCHED");
+        assertThat(bankBalance()).isEqualTo(-1000);
+    }
+
+    private ResponseSpec assignToWallet(int line) {
+        return post(
+                ALICE,
+                "/v1/work-orders/" + lines().path(line).path("workOrderId").asString() + "/resolution",
+                "{'action': 'PAY_OUT', 'account': '" + merchant + "/w'}");
     }
 
     @Test

@@ -204,6 +204,45 @@ class SettlementIT extends SettlementTestBase {
     }
 
     @Test
+    void a_payment_in_parts_is_proven_on_each_day_and_its_import_can_be_reversed() {
+        createSources(0);
+        deposited("DEP-1", 3000, 3);
+        String file = mt940(0, 12, 2950, "10 1000 DEP-1 first part", "12 1950 DEP-1 rest");
+        String id = json(upload(bank, "", file)).path("importId").asString();
+        matching.run();
+
+        assertThat(Stream.of("2025-03-10", "2025-03-12", ""))
+                .map(day -> values(proofOfSource(bank, day), "status", "stated"))
+                .containsExactly("PROVEN 1000", "PROVEN 2950", "PROVEN 2950");
+        assertThat(values(proofOfCurrency(), "owed", "suspense")).isEqualTo("3000 -50");
+
+        reverse(bank, id, "").expectStatus().is2xxSuccessful();
+        assertThat(List.of(balance("BANK"), balance("SUSPENSE"))).containsOnly(0L);
+        imported(bank, "", file);
+        matching.run();
+        assertThat(List.of(balance("BANK"), balance("SUSPENSE"))).containsExactly(-2950L, -50L);
+    }
+
+    @Test
+    void the_parts_of_a_payment_find_each_other_across_imports() {
+        createSources(0);
+        deposited("DEP-1", 3000, 3);
+        imported(bank, "", mt940(0, 10, 1000, "10 1000 DEP-1 first part"));
+        jdbc.sql("update statement_lines set imported_at = now() + interval '1 day'")
+                .update();
+        matching.run();
+        assertThat(lines(bank, "OPEN")).hasSize(1);
+
+        imported(bank, "", mt940(1000, 12, 3000, "12 2000 DEP-1 rest"));
+        matching.run();
+
+        assertThat(lines(bank, "MATCHED")).hasSize(2);
+        assertThat(Stream.of("2025-03-10", "2025-03-12", ""))
+                .map(day -> values(proofOfSource(bank, day), "status"))
+                .containsOnly("PROVEN");
+    }
+
+    @Test
     void a_manual_match_needs_equal_sums_and_takes_each_item_once() {
         createSources(0);
         UUID one = deposited("X-1", 400, 3);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An open transfer with the amount of an unmatched statement line. */
+/** An open transfer that an unmatched statement line names or has the amount of. */
 public record CandidateItem(
         UUID transferId, String kind, @Nullable String reference, LocalDate date, String account) {
 

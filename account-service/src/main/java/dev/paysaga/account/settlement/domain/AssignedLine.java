@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 /** A statement line whose money an operator has moved to or from an account. A deposit or withdrawal for it would count twice. */
 public record AssignedLine(UUID lineId, String text) {
 
-    private static final String SEPARATORS = "[^\\p{L}\\p{N}]*+";
+    /** Not the punctuation within a date, a time or an amount. */
+    private static final String SEPARATORS = "(?!(?<=\\d)[.,:]\\d)[^\\p{L}\\p{N}]*+";
 
     /** Whether its text has this number, with any spaces and punctuation: payers write DEP-1002 as "dep 1002". */
     public boolean names(String number) {
@@ -17,7 +18,8 @@ public record AssignedLine(UUID lineId, String text) {
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining(SEPARATORS));
         return !characters.isEmpty()
-                && Pattern.compile("(?<![\\p{L}\\p{N}])" + characters + "(?![\\p{L}\\p{N}])")
+                && Pattern.compile("(?<![\\p{L}\\p{N}])(?:" + characters + "|" + Pattern.quote(Words.folded(number))
+                                + ")(?![\\p{L}\\p{N}])")
                         .matcher(Words.folded(text))
                         .find();
     }

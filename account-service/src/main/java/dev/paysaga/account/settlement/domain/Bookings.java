@@ -113,6 +113,49 @@ final class Bookings {
         }
     }
 
+    /**
+     * Matches lines with deposits or withdrawals. Each line posts its own amount, so that it can count on its own date. The last one posts
+     * the rest, and has the difference in suspense.
+     */
+    void match(List<StatementLine> parts, List<ExpectedTransfer> named, UUID matchId) {
+        String outside = Account.external(source.currency());
+        long rest = sum(named);
+        for (StatementLine line : parts) {
+            long amount = line.equals(parts.getLast()) ? rest : line.gross();
+            if (amount != 0) {
+                post(Transfer.Kind.SETTLEMENT, line, outside, outside, amount);
+            }
+            close(line, matchId);
+            suspendDifference(line, line.gross() - amount, named);
+            rest -= amount;
+        }
+        named.forEach(transfer -> put(transfer.with(matchId, null)));
+    }
+
+    /** Adds transfers to the match of a line whose difference is in suspense. */
+    void extend(StatementLine line, List<ExpectedTransfer> named) {
+        String purpose = "with " + named.getFirst().id();
+        post(Transfer.Kind.SETTLEMENT, line, purpose, Account.external(source.currency()), sum(named));
+        close(line, line.matchId());
+        suspendDifference(line, line.suspended() - sum(named), named);
+        named.forEach(transfer -> put(transfer.with(line.matchId(), null)));
+    }
+
+    private void suspendDifference(StatementLine line, long difference, List<ExpectedTransfer> named) {
+        if (difference != 0) {
+            suspend(
+                    current(line),
+                    difference,
+                    "is over " + source.format(line.gross()) + ", and names transfer "
+                            + named.getFirst().id() + (named.size() == 1 ? "" : " and " + (named.size() - 1) + " more")
+                            + ". The difference");
+        }
+    }
+
+    private static long sum(List<ExpectedTransfer> transfers) {
+        return transfers.stream().mapToLong(ExpectedTransfer::amount).reduce(0, Math::addExact);
+    }
+
     /** Matches a line with a transfer in another currency, and posts both sides of the provider's conversion. */
     void convert(StatementLine line, ExpectedTransfer transfer) {
         closeConverted(line, line.id());

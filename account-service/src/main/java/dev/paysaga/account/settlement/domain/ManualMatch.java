@@ -22,16 +22,29 @@ public record ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
     /**
      * @param foundLines those of {@code lines} that exist
      * @param foundTransfers those of {@code transfers} that await a line or had one
-     * @throws Refusal if the sums differ, or an item cannot be part of this match
+     * @throws Refusal if the sums differ although the line does not name the transfers, or an item cannot be part of this match
      */
     public Outcome decide(
             List<StatementLine> foundLines, List<ExpectedTransfer> foundTransfers, List<Source> sources, Instant now) {
-        checkOpen(foundLines, foundTransfers);
+        boolean ofExcess = foundLines.size() == 1
+                && lines.size() == 1
+                && foundLines.getFirst().hasExcess()
+                && isExcessOf(foundLines.getFirst(), foundTransfers);
+        checkOpen(foundLines, foundTransfers, ofExcess);
         Source source = source(foundLines, foundTransfers, sources);
         String currency = foundLines.isEmpty() ? foundTransfers.getFirst().currency() : source.currency();
-        long amount = amount(currency, foundLines, foundTransfers);
+        boolean named = foundLines.size() == 1 && isNamed(foundLines.getFirst(), foundTransfers);
+        long amount = amount(currency, foundLines, foundTransfers, named || ofExcess);
         UUID matchId = EventIds.named(0, "account\nMATCH\n" + new TreeSet<>(lines) + new TreeSet<>(transfers));
         var bookings = new Bookings(source, now);
+        if (ofExcess) {
+            bookings.extend(foundLines.getFirst(), foundTransfers);
+            return new Outcome(new MatchResult(matchId, currency, amount), bookings.decision());
+        }
+        if (named) {
+            bookings.match(foundLines, foundTransfers, matchId);
+            return new Outcome(new MatchResult(matchId, currency, amount), bookings.decision());
+        }
         foundLines.forEach(line -> bookings.close(line, matchId));
         var byAccount = new TreeMap<String, Long>();
         for (ExpectedTransfer transfer : foundTransfers) {
@@ -46,11 +59,32 @@ public record ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
         return new Outcome(new MatchResult(matchId, currency, amount), bookings.decision());
     }
 
-    private void checkOpen(List<StatementLine> foundLines, List<ExpectedTransfer> foundTransfers) {
+    /** Whether a line has the numbers of these deposits or withdrawals, in any spelling. Their amounts may then differ. */
+    private static boolean isNamed(StatementLine line, List<ExpectedTransfer> transfers) {
+        var text = new AssignedLine(line.id(), line.text());
+        return !transfers.isEmpty()
+                && transfers.stream()
+                        .allMatch(transfer -> transfer.kind().isNumbered()
+                                && Long.signum(transfer.amount()) == Long.signum(line.gross())
+                                && transfer.reference() instanceof String number
+                                && text.names(number));
+    }
+
+    /** Whether these deposits or withdrawals are what a matched line has beyond its other ones. */
+    private static boolean isExcessOf(StatementLine line, List<ExpectedTransfer> transfers) {
+        return isNamed(line, transfers)
+                || transfers.stream().allMatch(transfer -> transfer.kind().isNumbered())
+                        && transfers.stream()
+                                        .mapToLong(ExpectedTransfer::amount)
+                                        .sum()
+                                == line.suspended();
+    }
+
+    private void checkOpen(List<StatementLine> foundLines, List<ExpectedTransfer> foundTransfers, boolean ofExcess) {
         var missing = new TreeSet<>(lines);
         missing.addAll(transfers);
         for (StatementLine line : foundLines) {
-            if (!line.isUnmatched() && !line.isPostedByRule()) {
+            if (!line.isUnmatched() && !line.isPostedByRule() && !ofExcess) {
                 throw new Refusal(
                         Refusal.Reason.ALREADY_MATCHED, "Line " + line.id() + " is already matched or resolved.");
             }
@@ -100,13 +134,14 @@ public record ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
                 : transfer.currency().equals(source.currency());
     }
 
-    private static long amount(String currency, List<StatementLine> lines, List<ExpectedTransfer> transfers) {
+    private static long amount(
+            String currency, List<StatementLine> lines, List<ExpectedTransfer> transfers, boolean mayDiffer) {
         long[] stated = lines.stream().mapToLong(StatementLine::gross).toArray();
         long[] posted = transfers.stream().mapToLong(ExpectedTransfer::amount).toArray();
         long amount = Math.max(turnover(stated), turnover(posted));
         long ofLines = LongStream.of(stated).sum();
         long ofTransfers = LongStream.of(posted).sum();
-        if (ofLines != ofTransfers) {
+        if (ofLines != ofTransfers && !mayDiffer) {
             throw new Refusal(
                     Refusal.Reason.SUMS_DIFFER,
                     "The lines add up to " + Amounts.format(ofLines, currency) + ", the transfers to "

@@ -18,10 +18,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what the lines of one source match. Matching is exact, and an amount alone never matches.
+ * Decides what the lines of one source match. An amount alone never matches.
  *
  * <pre>
  * line                       matches                                        posting
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
  * provider's payout          its reversal, unless the bank has paid         TRANSIT to CLEARING
  * bank's payout              same amount and payout text, within 7 days     BANK to TRANSIT
  * deposit, withdrawal        the only one of this amount that it names      the source to EXTERNAL
+ * the same, other amounts    all that it names: {@link NamedPayments}       the same; the difference goes to suspense
  * reserve                                                                   none
  * bank's unrelated debit     nothing, until a transfer claims it            EXTERNAL to BANK
  * other, after the grace                                                    the source to SUSPENSE
@@ -57,7 +61,7 @@ public final class Matching {
      *
      * @param transfers those with the {@link #lookups} of the lines, and for a bank the payouts in transit and the
      *     open withdrawals of the lines' amounts
-     * @param lines those with the {@link PaymentFacts#counterparts} of the lines
+     * @param lines those with the {@link PaymentFacts#counterparts} of the lines, and the other {@link #partsOf} their payments
      * @param sources all sources
      */
     public record Candidates(
@@ -100,6 +104,21 @@ public final class Matching {
         return lookups;
     }
 
+    /** The open deposits and withdrawals of each line that may be one part of their payment. */
+    public static Map<UUID, List<UUID>> partsOf(
+            Source source, List<StatementLine> lines, List<ExpectedTransfer> transfers) {
+        var matching = new Matching(
+                source, new Candidates(transfers, List.of(), new PaymentFacts(List.of()), List.of()), Instant.EPOCH);
+        var parts = new HashMap<UUID, List<UUID>>();
+        for (StatementLine line : source.providerAccountId() == null ? lines : List.<StatementLine>of()) {
+            List<ExpectedTransfer> named = matching.numbered(line);
+            if (named.size() > 1 || named.stream().anyMatch(transfer -> transfer.amount() != line.gross())) {
+                parts.put(line.id(), named.stream().map(ExpectedTransfer::id).toList());
+            }
+        }
+        return parts;
+    }
+
     /** @param grace how long after its import a line may wait for its transfer */
     public static MatchDecision decide(
             Source source, List<StatementLine> lines, Candidates candidates, Instant now, Duration grace) {
@@ -120,6 +139,19 @@ public final class Matching {
             }
         }
         matching.pairFailures(lines);
+        if (source.providerAccountId() == null) {
+            // As before its suspension, a new line waits once for the rest of its import.
+            Set<UUID> fresh = lines.stream()
+                    .filter(line -> line.status() == Status.NEW)
+                    .map(StatementLine::id)
+                    .collect(Collectors.toSet());
+            new NamedPayments(bookings, matching::numbered)
+                    .match(
+                            lines,
+                            candidates.lines(),
+                            line -> !fresh.contains(line.id())
+                                    && !line.importedAt().plus(grace).isAfter(now));
+        }
         lines.stream().map(bookings::current).filter(matching::hasRule).forEach(bookings::closeByRule);
         lines.forEach(line -> matching.waitOrSuspend(line, grace));
         return bookings.decision();
@@ -211,6 +243,22 @@ public final class Matching {
                         && source.receivesDepositsOf(transfer.merchantId()))
                 .toList();
         return deposits.size() == 1 ? Optional.of(deposits.getFirst()) : Optional.empty();
+    }
+
+    /** The open deposits or withdrawals that a line names. A number that several merchants use names none. */
+    private List<ExpectedTransfer> numbered(StatementLine line) {
+        return withLookupOf(line)
+                .filter(transfer -> transfer.kind().isNumbered()
+                        && Long.signum(transfer.amount()) == Long.signum(line.gross())
+                        && source.receivesDepositsOf(transfer.merchantId()))
+                .collect(Collectors.groupingBy(
+                        transfer -> String.valueOf(transfer.lookup()), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(equal -> equal.size() == 1)
+                .map(List::getFirst)
+                .filter(transfer -> transfer.matchId() == null)
+                .toList();
     }
 
     /** A reversed payout comes last: the provider's second attempt has the same amount. */
@@ -339,10 +387,13 @@ public final class Matching {
     }
 
     private Stream<ExpectedTransfer> named(StatementLine line) {
+        return withLookupOf(line).filter(transfer -> transfer.matchId() == null);
+    }
+
+    private Stream<ExpectedTransfer> withLookupOf(StatementLine line) {
         return lookups(source, line, depositLengths).stream()
                 .flatMap(lookup -> byLookup.getOrDefault(lookup, List.of()).stream())
-                .map(bookings::current)
-                .filter(transfer -> transfer.matchId() == null);
+                .map(bookings::current);
     }
 
     private void index(ExpectedTransfer transfer) {

@@ -46,6 +46,11 @@ public record StatementLine(
         return matchId == null && status != Status.MATCHED && status != Status.RESOLVED;
     }
 
+    /** Whether it is matched, and what it has beyond its transfers is in suspense. */
+    boolean hasExcess() {
+        return matchId != null && suspended != 0 && Long.signum(suspended) == Long.signum(gross);
+    }
+
     /** Whether it is a bank's fee or unrelated business. It has no match, so a transfer can still claim it. */
     boolean isPostedByRule() {
         return status == Status.MATCHED && matchId == null && (kind == Line.Kind.FEE || kind == Line.Kind.OTHER);

@@ -156,7 +156,7 @@ final class ReversalStore {
                      details as (update line_details set line_id = new_id, closed_at = null from ids where line_id = old_id)
                 update statement_lines
                 set line_id = new_id, status = %s, match_id = null, work_order_id = null, suspended = 0, imported_at = now(),
-                    due_at = now(), seen_at = null, posted_at = null
+                    due_at = now(), assigned_to = null, seen_at = null, posted_at = null
                 from ids where line_id = old_id
                 """.formatted(text(Status.NEW)))
                 .params(ids.toArray(UUID[]::new), column(ids, UUID[]::new, ImportReversal::reopenedId))

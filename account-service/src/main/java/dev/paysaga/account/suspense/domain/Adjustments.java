@@ -159,19 +159,18 @@ public final class Adjustments {
      * Refuses to pay a statement line to an account that has probably received the same money already.
      *
      * @param decided the result of {@link #resolve}
-     * @param openTransfer finds a transfer of the line's amount that has changed an account and still awaits its line
+     * @param objection says why an account may have it
      */
     public static AdjustmentDecision unlessPaidTwice(
-            AdjustmentDecision decided, AccountWorkOrder workOrder, Function<String, Optional<UUID>> openTransfer) {
+            AdjustmentDecision decided, AccountWorkOrder workOrder, Function<String, Optional<String>> objection) {
         AdjustableAccount payee = decided.adjusted();
         if (workOrder.kind() != AccountWorkOrder.Kind.LINE_SUSPENDED || payee == null) {
             return decided;
         }
-        return openTransfer
+        return objection
                 .apply(payee.key())
-                .map(transfer -> AdjustmentDecision.of(workOrder.withLastAttempt("PAY_OUT with account " + payee.key()
-                        + " was refused, because it could post the money twice: transfer " + transfer
-                        + " has already posted this amount there, and awaits its line. Match the two instead.")))
+                .map(why -> AdjustmentDecision.of(workOrder.withLastAttempt("PAY_OUT with account " + payee.key()
+                        + " was refused, because it could post the money twice: " + why)))
                 .orElse(decided);
     }
 

@@ -15,6 +15,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +40,9 @@ class MatchingTest {
             wallet DE P-100          | 2500 | MATCHED
             DEP-1 001                | 2500 | SUSPENDED
             DEP-1 0 0                | 2500 | SUSPENDED
-            DEP-100                  | 2501 | SUSPENDED
             DEP-1001                 | 2500 | SUSPENDED
             DEP-100-2                | 2500 | SUSPENDED
             XDEP-100                 | 2500 | SUSPENDED
-            DEP-100 and DEP-200      | 2500 | SUSPENDED
             DEP-300 of another shop  | 2500 | SUSPENDED
             Thanks                   | 2500 | SUSPENDED
             """)
@@ -226,6 +225,45 @@ class MatchingTest {
                 .doesNotContain(late.opened().getFirst().id());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # lines; each deposit is 2500   | within the grace period               | after it
+            2375 DEP-1                      | ''                                    | BANK>EXTERNAL 2500,SUSPENSE>BANK 125
+            2501 DEP-1                      | ''                                    | BANK>EXTERNAL 2500,BANK>SUSPENSE 1
+            5000 DEP-1 DEP-2                | BANK>EXTERNAL 5000                    | BANK>EXTERNAL 5000
+            2500 DEP-1 DEP-2                | ''                                    | BANK>EXTERNAL 5000,SUSPENSE>BANK 2500
+            1000 DEP-1;1500 DEP-1           | BANK>EXTERNAL 1000,BANK>EXTERNAL 1500 | BANK>EXTERNAL 1000,BANK>EXTERNAL 1500
+            1000 DEP-1;1400 DEP-1           | ''                                    | BANK>EXTERNAL 1000,BANK>EXTERNAL 1500,SUSPENSE>BANK 100
+            -2375 DEP-1                     | ''                                    | SUSPENSE>BANK 2375
+            """)
+    void lines_match_what_they_name_and_only_the_difference_goes_to_suspense(String texts, String early, String late) {
+        List<StatementLine> lines = Stream.of(texts.split(";", -1))
+                .map(text -> line(BANK, Line.Kind.OTHER, Long.parseLong(text.split(" ", 2)[0]), null, text))
+                .toList();
+        Matching.Candidates deposits = candidates(deposit("DEP-1", "m"), deposit("DEP-2", "m"));
+
+        assertThat(Stream.of(NOW.minusSeconds(1), NOW))
+                .map(now -> String.join(",", postings(Matching.decide(BANK, lines, deposits, now, GRACE))))
+                .containsExactly(early, late);
+    }
+
+    @Test
+    void a_matched_line_does_not_take_another_merchants_deposit_with_the_same_number() {
+        UUID match = new UUID(0, 7);
+        StatementLine shortOne =
+                line(BANK, Line.Kind.OTHER, 2450, null, "DEP-1").with(Status.SUSPENDED, match, -50);
+
+        assertThat(decide(BANK, List.of(shortOne), deposit("DEP-1", "m").with(match, null), deposit("DEP-1", "m"))
+                        .transfers())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1001, 10.01.2026, false", "1001, dep 10 01, true", "1.001, Order 1.001, true"})
+    void a_number_is_not_found_within_a_date(String number, String text, boolean found) {
+        assertThat(new AssignedLine(UUID.randomUUID(), text).names(number)).isEqualTo(found);
+    }
+
     @Test
     void a_line_waits_for_the_grace_period() {
         StatementLine line = line(BANK, Line.Kind.OTHER, 900, null, "Thanks");
@@ -245,7 +283,7 @@ class MatchingTest {
             OTHER | -2600 | Return DEP-1 Rent  | SUSPENSE>BANK 2600
             OTHER | -400  | Stripe rent        | SUSPENSE>BANK 400
             OTHER | -700  | Rent OUT 7         | SUSPENSE>BANK 700
-            OTHER | -705  | Rent OUT-7         | SUSPENSE>BANK 705
+            OTHER | -705  | Rent OUT-7         | EXTERNAL>BANK 700,SUSPENSE>BANK 5
             FEE   | -5    | For OUT-7          | FEES>BANK 5
             FEE   | 5     | Refund             | BANK>FEES 5
             FEE   | -700  | OUT-7              | EXTERNAL>BANK 700
@@ -260,7 +298,7 @@ class MatchingTest {
                 deposit("DEP-2", "m"),
                 withdrawal());
 
-        assertThat(postings(decision)).containsExactly(posted);
+        assertThat(postings(decision)).containsExactly(posted.split(","));
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
 
 /** Settlement of real card payments with the sandbox's balance transactions. */
 class ProviderStatementsIT extends SettlementTestBase {
@@ -43,6 +44,27 @@ class ProviderStatementsIT extends SettlementTestBase {
     void create_sources() {
         currency = "EUR";
         createSources(0);
+    }
+
+    @Test
+    void a_refunds_line_is_not_assigned_to_the_merchant_while_inquiries_fail() {
+        UUID order = paid();
+        stripe.failAlways(Operation.INQUIRE, SandboxFault.SERVER_ERROR);
+        stripe.refund(page(order), 500);
+        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
+        imported(provider, "", stripe.itemizedReport());
+        matching.run();
+
+        JsonNode refusal = json(decide(
+                lines(provider, "SUSPENDED").getFirst(), "{'action': 'PAY_OUT', 'account': '" + merchant + "/t'}"));
+
+        assertThat(values(refusal, "status", "detail"))
+                .startsWith("409")
+                .contains("requests to the provider are failing");
+        stripe.release();
+        awaitBalance(500);
+        matching.run();
+        assertThat(lines(provider, "SUSPENDED")).isEmpty();
     }
 
     @Test
