@@ -41,7 +41,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -547,19 +546,19 @@ final class ReleasedDataIT {
             assertThat(count(service, table)).isEqualTo(before + newRows);
         }
 
-        /** Each has an operator of its own, because the limit counts what one operator has moved. */
+        /** Each has an operator of its own, because limits add up. An unknown refund moves money only after an inquiry. */
         @Order(Integer.MAX_VALUE - 1)
         @ParameterizedTest
         @CsvSource(delimiter = '|', textBlock = """
-                        REFUND_SUSPENDED  | PAY_OUT   | 1 |
-                        CAPTURE_SUSPENDED | PAY_OUT   | 1 |
-                        REFUND_UNKNOWN    | RETURN    | 1 | REFUND_OWED
-                        PROVIDER_MISMATCH | WRITE_OFF | 0 |
-                        REPAID_TWICE      | WRITE_OFF | 0 |
-                        PAYMENT_LOST      | WRITE_OFF | 0 |
+                        REFUND_SUSPENDED  | PAY_OUT   | 1
+                        CAPTURE_SUSPENDED | PAY_OUT   | 1
+                        REFUND_UNKNOWN    | RETURN    | 0
+                        PROVIDER_MISMATCH | WRITE_OFF | 0
+                        REPAID_TWICE      | WRITE_OFF | 0
+                        PAYMENT_LOST      | WRITE_OFF | 0
                         """)
-        void an_operator_can_finish_the_work_orders_about_payments(
-                String kind, String action, int transfers, @Nullable String next) throws Exception {
+        void an_operator_can_finish_the_work_orders_about_payments(String kind, String action, int transfers)
+                throws Exception {
             Map<String, String> orders = services.released("account")
                     .table("work_orders")
                     .where("kind", kind)
@@ -572,7 +571,7 @@ final class ReleasedDataIT {
                 JsonNode resolved = post(
                         "account",
                         "/v1/work-orders/" + workOrder.getKey() + "/resolution",
-                        TestTokens.operatorToken("ops-" + workOrder.getKey()),
+                        TestTokens.tokenWith(Map.of("sub", "ops-" + workOrder.getKey(), "scope", "ops")),
                         "{\"action\": \"" + action + "\", \"note\": \"Checked.\"}");
 
                 assertThat(resolved.path("status").asString()).isEqualTo("RESOLVED");
@@ -582,7 +581,7 @@ final class ReleasedDataIT {
                                         "select kind from work_orders where status = 'OPEN' and aggregate_id = ?::uuid",
                                         String.class,
                                         workOrder.getValue()))
-                        .isEqualTo(next == null ? List.of() : List.of(next));
+                        .isEmpty();
             }
         }
 
