@@ -46,7 +46,7 @@
 @if(!page.requests().isEmpty())@template.part.actions(frame = frame, actions = page.requests(), caption = "The proposer's requests for this order")@endif
 @template.part.proposal(frame = frame, service = page.service(), order = order)
 @if(!page.line().candidates().isEmpty())
-@template.finance.candidates(frame = frame, line = order.aggregateId(), transfers = page.line().candidates())
+@template.finance.candidates(frame = frame, line = order.aggregateId(), currency = String.valueOf(order.currency()), transfers = page.line().candidates())
 @endif
 @if(order.isOpen() && !page.options().isEmpty())
 <h2>Resolve</h2>

@@ -10,7 +10,7 @@
 @template.finance.page(frame = frame, title = date == null ? "Open items" : "Open items on " + date, content = @`
 @template.part.outcome(frame = frame, action = page.history().done())
 @template.finance.problem(problem = page.problem())
-<p class="lead">Statement lines without a transfer, and transfers without a line. @if(date != null)Some may have been decided since; see the <a href="${frame.root()}/finance/open">items that are open now</a>.@elseif(matches)To match them by hand, select lines and transfers with equal sums.@endif</p>
+<p class="lead">Statement lines without a transfer, and transfers without a line. @if(date != null)To decide those that have not settled since, go to the <a href="${frame.root()}/finance/open">items that are open now</a>.@elseif(matches)To match them by hand, select lines and transfers with equal sums, or one line and the deposits that it names.@endif</p>
 @if(currencies.isEmpty())
 <p class="empty">No open items.</p>
 @else
@@ -28,7 +28,7 @@
 <td class="number" data-label="In the ledger">${item.isLine() ? "" : amount}</td>
 <td class="id" data-label="Date">${item.date().toString()}<br><small>${Text.count(item.ageDays(), "day")} old</small></td>
 <td data-label="Item">${item.isLine() && item.kind().equals("OTHER") ? "Line" : Text.words(item.kind())}@if(item.source() != null), <a href="${frame.root()}/finance/sources/${item.source()}">${item.source()}</a>@endif<div class="more">${item.details()}</div><div>@template.part.id(frame = frame, id = item.id())</div></td>
-<td data-label="Status"><span class="state ${item.status().equals("OVERDUE") ? "bad" : "warn"}">${Text.words(item.status())}</span>@if(item.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${item.workOrderId().toString()}">Work order</a></div>@endif</td>
+<td data-label="Status">@if(item.settledSince())<span class="state good">Settled since</span>@elseif(item.awaitsProvider())<span class="state">Pending at the provider</span>@else<span class="state ${item.status().equals("OVERDUE") ? "bad" : "warn"}">${Text.words(item.status())}</span>@endif@if(item.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${item.workOrderId().toString()}">Work order</a></div>@endif</td>
 </tr>
 @endfor
 </tbody>

@@ -14,21 +14,23 @@
 @if(page.sources().isEmpty())
 <div class="note warn" role="status"><p><strong>No statements to compare.</strong> <a href="${frame.root()}/finance/sources">Create a source</a> for each bank and provider account, then import its statements.</p></div>
 @else
-@if(page.proven() && page.unmatchedLines() > 0)
-<div class="note warn" role="status"><p><strong>The balances agree, but the ledger lacks ${Text.count(page.unmatchedLines(), "statement line")}.</strong> Nothing is in suspense or overdue.</p></div>
+@if(page.passes() && page.undecided() > 0)
+<div class="note warn" role="status"><p><strong>The balances agree, but the ledger lacks ${Text.count(page.undecided(), "statement line")}.</strong> ${page.date() == null ? "Nothing is in suspense or overdue." : "Decide them under Open items to close this period."}</p></div>
+@elseif(page.passes() && (page.unmatchedLines() > 0 || !page.proven()))
+<div class="note good" role="status"><p><strong>Cash is proven.</strong> Every source agrees with the ledger. What was open has settled since, or is pending at the provider.</p></div>
 @elseif(page.proven())
 <div class="note good" role="status"><p><strong>Cash is proven.</strong> Every source agrees with the ledger, and nothing is in suspense or overdue.</p></div>
 @else
 <div class="note warn" role="status"><p><strong>Cash is not fully proven.</strong> The marked figures below need attention.</p></div>
 @endif
 @if(page.date() != null)
-<p>@if(page.dateFinal())<span class="state good">Final</span> Every source's statements reach the end of this day. Later decisions do not change this proof.@else<span class="state warn">Not final</span> This proof can change until the day is over, and every source's statements reach its end and add up.@endif</p>
+<p>@if(page.dateFinal())<span class="state good">Final</span> Every source's statements reach the end of this day. Later decisions do not change its figures.@else<span class="state warn">Not final</span> This proof can change until the day is over, and every source's statements reach its end and add up.@endif</p>
 @endif
-@if(page.unmatchedLines() > 0)
-<h2>${Text.count(page.unmatchedLines(), "unmatched line")}</h2>
+@if(page.undecided() > 0)
+<h2>${Text.count(page.undecided(), "unmatched line")}</h2>
 <ul>
 @for(var sums : page.currencies())
-@for(var item : sums.openItems().stream().filter(ProofItem.OpenItem::isLine).limit(10).toList())
+@for(var item : sums.openItems().stream().filter(ProofItem.OpenItem::needsDecision).limit(10).toList())
 <li><strong>${Amounts.format(item.amount(), sums.currency())}</strong> on ${item.date().toString()} at ${item.source()}: <bdi class="key">${item.details()}</bdi></li>
 @endfor
 @endfor
@@ -80,14 +82,15 @@
 @endfor
 </td>
 @template.finance.amount(value = sums.owed(), currency = currency, label = "− Owed to wallets and merchants")
-<td class="number" data-label="− Suspense"><span class="${sums.suspense().signum() == 0 ? null : "state warn"}">${Amounts.format(sums.suspense(), currency)}</span></td>
+<td class="number" data-label="− Suspense"><span class="${sums.suspense().signum() == 0 || page.passes() ? null : "state warn"}">${Amounts.format(sums.suspense(), currency)}</span></td>
 @if(converts)
 @template.finance.amount(value = sums.converted(), currency = currency, label = "− Converted by providers")
 @endif
 @template.finance.amount(value = sums.surplus(), currency = currency, label = "= Surplus")
 <td data-label="Open items">@if(sums.openCount() == 0)None@else<a href="${frame.root()}${page.openItemsAddress()}">${sums.openCount()} open</a>@endif
-@if(sums.suspendedCount() > 0) <span class="state warn">${sums.suspendedCount()} in suspense</span>@endif
-@if(sums.overdueCount() > 0) <span class="state bad">${sums.overdueCount()} overdue</span>@endif</td>
+@if(sums.suspendedCount() > 0 && !page.passes()) <span class="state warn">${sums.suspendedCount()} in suspense</span>@endif
+@if(sums.overdueCount() > 0 && !page.passes()) <span class="state bad">${sums.overdueCount()} overdue</span>@endif
+@if(sums.settledCount() > 0) <span class="state good">${sums.settledCount()} settled since</span>@endif</td>
 </tr>
 @endfor
 </tbody>

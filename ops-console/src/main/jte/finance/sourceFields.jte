@@ -9,7 +9,5 @@
 <p><label>Pays to <input name="paysTo" value="${form.get("paysTo")}"></label> <span class="more">For a provider: the bank source that receives its payouts.</span></p>
 <p><label>Payout text <input name="payoutText" value="${form.get("payoutText")}"></label> <span class="more">For a provider: a word in the bank's lines, such as STRIPE.</span></p>
 @endif
-@if(bank)
-<p class="whole"><label>Unrelated business <textarea name="unrelatedTexts" rows="3" spellcheck="false">${form.get("unrelatedTexts")}</textarea></label> <span class="more">For a bank: one text per line, such as Rent. Outgoing payments with that text or payee need no decision.</span></p>
-@endif
+<p class="whole"><label>Unrelated business <textarea name="unrelatedTexts" rows="3" spellcheck="false">${form.get("unrelatedTexts")}</textarea></label> <span class="more">@if(bank)For a bank: one text per line, such as Rent. Outgoing payments with that text or payee need no decision. @endif@if(provider)For a provider: one category per line, such as financing_paydown. Its lines need no decision.@endif</span></p>
 <p class="whole"><label>Column mapping <textarea name="mapping" rows="3" spellcheck="false">${form.get("mapping")}</textarea></label> <span class="more">JSON. Needed only for CSV files other than Stripe's.</span></p>

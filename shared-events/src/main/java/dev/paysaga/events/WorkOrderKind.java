@@ -30,6 +30,7 @@ public enum WorkOrderKind {
     DIFFERENCE_SUSPENDED("account", "A posted difference is in suspense", RETURN, PAY_OUT),
     DIFFERENCE_NOT_POSTED("account", "A posting was refused or awaits approval", POST_TO_SUSPENSE, WRITE_OFF),
     LINE_SUSPENDED("account", "An unmatched bank or provider statement line, or its excess, is in suspense", PAY_OUT),
+    SETTLED_ELSEWHERE("account", "The provider reports payments whose money never reaches its balance", WRITE_OFF),
     DEPOSIT_PROPOSED("account", "A deposit awaits approval", WRITE_OFF),
     MATCH_PROPOSED("account", "A manual match awaits approval", WRITE_OFF),
     OPENING_BALANCE_PROPOSED("account", "An opening balance awaits approval", WRITE_OFF),

@@ -5,6 +5,9 @@ import static dev.paysaga.account.ledger.SqlConstants.text;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.domain.AssignedLine;
 import dev.paysaga.account.settlement.domain.Assignment;
+import dev.paysaga.account.settlement.domain.Assignment.Shortfall;
+import dev.paysaga.account.settlement.domain.Assignment.Unconfirmed;
+import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.account.suspense.SuspendedLines;
 import java.time.LocalDate;
@@ -85,6 +88,16 @@ final class CandidateStore implements SuspendedLines {
             """.formatted(
             text(Status.SUSPENDED), text(Status.RESOLVED), text(Transfer.Kind.DEPOSIT), text(Transfer.Kind.WITHDRAWAL));
 
+    /** The account's deposits and withdrawals that an operator has matched with other lines, with the text of those. */
+    private static final String MATCHED_BY_HAND = """
+            select e.transfer_id, e.reference, e.amount, (
+                       select coalesce(string_agg(concat_ws(' | ', l.provider_ref, d.reference, d.text), ' | '), '')
+                       from statement_lines l left join line_details d using (line_id) where l.match_id = m.match_id)
+            from manual_matches m join expected_transfers e using (match_id)
+            where e.lookup_length is not null and m.match_id is distinct from (select match_id from statement_lines where line_id = :line)
+              and (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = e.transfer_id)
+            """;
+
     /** Whether the line is a provider's, and news that it had at the line's import may still be missing. */
     private static final String PROVIDER_UNASKED = """
             select exists (
@@ -95,6 +108,25 @@ final class CandidateStore implements SuspendedLines {
                        where p.provider_account_id = a.provider_account_id and due_at is not null and (due_at <= now() or retries > 0)
                          and shown > 0 and inquired_at < l.imported_at)))
             """;
+
+    /**
+     * A card transfer of the account whose money can be this line of another source: one that has bypassed its provider's balance, or that
+     * its provider has yet to state. PayPal pays out sums, so a line that names PayPal needs no equal amount.
+     */
+    private static final String HELD_ELSEWHERE = """
+            with line as (
+                select l.suspended, s.type = %s as of_provider, concat_ws(' ', s.name, d.reference, d.text, d.counterparty) ~* 'pay ?pal' as of_paypal
+                from statement_lines l join statement_sources s on s.name = l.source left join line_details d using (line_id)
+                where l.line_id = :line and l.match_id is null and s.provider_account_id is null
+            )
+            select transfer_id from (
+                select e.transfer_id from line l, statement_lines z join expected_transfers e using (match_id)
+                where z.gross = 0 and (l.of_paypal or e.amount = l.suspended) and e.source = z.source
+                union all
+                select e.transfer_id from line l, expected_transfers e
+                where (l.of_provider or l.of_paypal) and e.match_id is null and e.amount = l.suspended and e.source is not null
+            ) e where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = e.transfer_id) limit 1
+            """.formatted(text(Source.Type.PROVIDER));
 
     private static final String ASSIGNED = """
             select l.line_id, concat_ws(' | ', d.reference, d.text) as text
@@ -168,10 +200,13 @@ final class CandidateStore implements SuspendedLines {
                 .optional()
                 .map(transfer -> "transfer " + transfer
                         + " has already posted this amount there, and awaits its line. Match the two instead.")
-                .or(() -> suspended(lineId)
-                        .objection(sql(UNCONFIRMED, lineId, account)
-                                .query(new SimplePropertyRowMapper<>(Assignment.Unconfirmed.class))
-                                .list()))
+                .or(() -> suspended(lineId).objection(unconfirmed(lineId, account)))
+                .or(() -> sql(HELD_ELSEWHERE, lineId, account)
+                        .query(UUID.class)
+                        .optional()
+                        .map(transfer -> "card payments whose money Stripe does not hold, such as transfer " + transfer
+                                + ", are already posted there. If this is their money, name no account."
+                                + " Otherwise record it as a deposit or withdrawal, and match the two."))
                 .or(() -> sql(PROVIDER_UNASKED, lineId, account)
                                 .query(Boolean.class)
                                 .single()
@@ -179,6 +214,19 @@ final class CandidateStore implements SuspendedLines {
                                 "requests to the provider are failing or delayed, so this may belong to a payment that is still to be"
                                         + " updated. Try again once they work.")
                         : Optional.empty());
+    }
+
+    private List<Unconfirmed> unconfirmed(UUID lineId, String account) {
+        var found = new ArrayList<>(sql(UNCONFIRMED, lineId, account)
+                .query(new SimplePropertyRowMapper<>(Unconfirmed.class))
+                .list());
+        sql(MATCHED_BY_HAND, lineId, account).query(row -> {
+            if (!new AssignedLine(lineId, row.getString(4)).names(row.getString(2))) {
+                found.add(new Unconfirmed(
+                        row.getObject(1, UUID.class), row.getString(2), row.getLong(3), Shortfall.MATCHED_BY_HAND));
+            }
+        });
+        return found;
     }
 
     private JdbcClient.StatementSpec sql(String sql, UUID lineId, String account) {

@@ -1,5 +1,6 @@
 package dev.paysaga.account.settlement;
 
+import dev.paysaga.account.settlement.domain.MatchDecision;
 import dev.paysaga.account.settlement.domain.Matching;
 import dev.paysaga.account.settlement.domain.PaymentFacts;
 import dev.paysaga.account.settlement.domain.Source;
@@ -27,6 +28,7 @@ public final class LineMatching {
     private final LedgerScan scan;
     private final LineStore lines;
     private final MatchStore matches;
+    private final BypassWorkOrders bypasses;
     private final SettlementProperties properties;
     private final TransactionOperations transaction;
     private volatile boolean reconsidered;
@@ -36,12 +38,14 @@ public final class LineMatching {
             LedgerScan scan,
             LineStore lines,
             MatchStore matches,
+            BypassWorkOrders bypasses,
             SettlementProperties properties,
             TransactionOperations transaction) {
         this.sources = sources;
         this.scan = scan;
         this.lines = lines;
         this.matches = matches;
+        this.bypasses = bypasses;
         this.properties = properties;
         this.transaction = transaction;
     }
@@ -120,10 +124,10 @@ public final class LineMatching {
                 all.stream().filter(each -> each.name().equals(name)).findAny().orElseThrow();
         PaymentFacts payments = matches.payments(source, due);
         List<StatementLine> batch = due.stream().map(payments::complete).toList();
-        matches.save(
-                Matching.decide(
-                        source, batch, matches.candidates(source, batch, payments, all), now, properties.grace()),
-                null);
+        MatchDecision decision = Matching.decide(
+                source, batch, matches.candidates(source, batch, payments, all), now, properties.grace());
+        matches.save(decision, null);
+        bypasses.report(source, decision.bypassed());
         return true;
     }
 

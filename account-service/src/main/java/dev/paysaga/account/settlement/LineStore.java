@@ -229,9 +229,14 @@ public final class LineStore {
         wakeWhere("source = ?", source);
     }
 
-    /** Has the waiting lines of all sources matched again. */
+    /** Has the waiting lines of all sources matched again, and the lines without an amount that name an open transfer. */
     public void wakeAll() {
         wakeWhere("true");
+        jdbc.sql("""
+                update statement_lines l set due_at = imported_at
+                where gross = 0 and provider_ref is not null
+                  and exists (select from expected_transfers e where e.lookup = l.provider_ref and e.match_id is null)
+                """).update();
     }
 
     /** Has the payouts of a provider matched again that were posted while it had no bank source. */
@@ -243,7 +248,7 @@ public final class LineStore {
                 .update();
     }
 
-    /** Has the lines matched again that can belong to these transfers: waiting ones, and those that a rule has posted. */
+    /** Has the lines matched again that can belong to these transfers: waiting ones, those that a rule has posted, and those without an amount. */
     void wake(List<ExpectedTransfer> transfers) {
         Map<Boolean, List<ExpectedTransfer>> byCard = transfers.stream()
                 .collect(Collectors.partitioningBy(
@@ -256,6 +261,19 @@ public final class LineStore {
                             "update statement_lines set due_at = imported_at where status = %s and match_id is null and gross = any(?)"
                                     .formatted(text(Status.MATCHED)))
                     .param(amounts)
+                    .update();
+        }
+        if (!cards.isEmpty()) {
+            jdbc.sql("""
+                    update statement_lines set due_at = imported_at
+                    where status = %s and (gross = 0 and provider_ref = any(?) or match_id is null and provider_id = any(?))
+                    """.formatted(text(Status.MATCHED)))
+                    .params(
+                            references,
+                            cards.stream()
+                                    .filter(transfer -> transfer.kind().isDispute())
+                                    .map(ExpectedTransfer::reference)
+                                    .toArray(String[]::new))
                     .update();
         }
         if (!transfers.isEmpty()) {
@@ -293,6 +311,7 @@ public final class LineStore {
                 row.getLong("gross"),
                 row.getLong("fee"),
                 Line.Kind.valueOf(row.getString("kind")),
+                row.getString("category"),
                 row.getString("provider_id"),
                 row.getString("provider_ref"),
                 row.getString("text"),

@@ -6,6 +6,7 @@ import dev.paysaga.account.settlement.domain.Refusal;
 import dev.paysaga.saga.web.Problem;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -43,7 +44,15 @@ final class ManualMatches {
                         match.decide(lines.find(match.lines()), expected.find(match.transfers()), sources.list(), now);
                 if (!dryRun) {
                     matches.save(outcome.decision(), actor);
-                    matches.recordManual(outcome.result().matchId(), actor, match.note());
+                    // A transfer that takes a line's excess joins that line's match, so that counts as made by hand
+                    // too.
+                    Stream.concat(
+                                    Stream.of(outcome.result().matchId()),
+                                    outcome.decision().expected().stream()
+                                            .map(change -> change.transfer().matchId()))
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .forEach(id -> matches.recordManual(id, actor, match.note()));
                 }
                 return outcome.result();
             }));

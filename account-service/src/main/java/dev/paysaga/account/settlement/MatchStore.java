@@ -99,7 +99,7 @@ public final class MatchStore {
                         .filter(other -> source.name().equals(other.paysTo()))
                         .toList(),
                 batch));
-        if (!source.unrelatedTexts().isEmpty()) {
+        if (source.type() == Source.Type.BANK && !source.unrelatedTexts().isEmpty()) {
             transfers.addAll(expected.open(Account.external(source.currency()), batch));
         }
         List<StatementLine> counterparts =
@@ -147,7 +147,7 @@ public final class MatchStore {
     }
 
     void recordManual(UUID matchId, String actor, String note) {
-        jdbc.sql("insert into manual_matches (match_id, actor, note) values (?, ?, ?)")
+        jdbc.sql("insert into manual_matches (match_id, actor, note) values (?, ?, ?) on conflict do nothing")
                 .params(matchId, actor, note)
                 .update();
     }

@@ -6,7 +6,9 @@ import dev.paysaga.saga.StorableText;
 import dev.paysaga.saga.web.FieldError;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.statements.CsvMapping;
+import dev.paysaga.statements.Line;
 import dev.paysaga.statements.StatementException;
+import dev.paysaga.statements.StripeCategories;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -15,6 +17,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ public final class SourceFields {
     private static final int MAX_NOTE = 1000;
     private static final int MAX_NUMBERS = 20;
     private static final int MAX_TEXTS = 50;
+    private static final Set<String> OF_PAYMENTS = Set.of("charge_failure", "partial_capture_reversal");
     private static final Pattern DATE = Pattern.compile("2\\d{3}-\\d\\d-\\d\\d");
 
     private final List<FieldError> errors = new ArrayList<>();
@@ -125,12 +129,21 @@ public final class SourceFields {
         return texts;
     }
 
+    private static boolean isMatched(String category) {
+        return StripeCategories.kindOf(category) != Line.Kind.OTHER || OF_PAYMENTS.contains(category);
+    }
+
     /** Checks the mapping, and the fields that depend on each other. */
     Source checked(Source source) {
         boolean provider = source.type() == Source.Type.PROVIDER;
         require(provider || source.providerAccountId() == null, "providerAccountId", "is only for a PROVIDER");
         require(provider || source.paysTo() == null, "paysTo", "is only for a PROVIDER");
-        require(!provider || source.unrelatedTexts().isEmpty(), "unrelatedTexts", "is only for a BANK");
+        source.unrelatedTexts().stream()
+                .filter(text -> provider && isMatched(Source.categoryKey(text)))
+                .forEach(text -> require(
+                        false,
+                        "unrelatedTexts",
+                        "must not name the category " + text + ", which Paysaga posts itself"));
         require(source.paysTo() == null || source.payoutText() != null, "payoutText", "is required with paysTo");
         require(
                 source.providerAccountId() == null || source.merchantId() == null,

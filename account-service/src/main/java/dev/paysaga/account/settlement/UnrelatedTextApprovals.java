@@ -68,8 +68,10 @@ final class UnrelatedTextApprovals implements ApprovableRequest<UnrelatedTextApp
             return stored;
         }
         Source source = stored.result();
-        String detail = "Debits of " + source.name()
-                + " with one of these texts would leave the ledger as unrelated business,"
+        String detail = (source.type() == Source.Type.BANK
+                        ? "Debits of " + source.name() + " with one of these texts would leave the ledger"
+                        : "Debits and credits of " + source.name() + " in one of these categories would be posted")
+                + " as unrelated business,"
                 + " in any amount and including those now in suspense: \"" + String.join("\", \"", texts) + "\".";
         var addition = new Addition(source.name(), texts);
         var proposal = proposals.open(this, addition, new Stake(source.currency(), 0), detail, actor);

@@ -28,6 +28,9 @@ class DebitsIT extends SettlementTestBase {
         UUID failing = pay(TestMethod.DEBIT, "PROCESSING");
         read(by);
         assertProven(2000);
+        assertThat(values(
+                        json(get(OPS, "/v1/ledger/proof-of-cash?date=2999-01-01")), "unmatchedLines", "undecidedLines"))
+                .isEqualTo("2 0");
 
         stripe.succeedDebit(page(succeeding));
         stripe.failDebit(page(failing));
@@ -38,6 +41,8 @@ class DebitsIT extends SettlementTestBase {
         assertThat(values(proofOfSource(provider, ""), "status", "linesNotPosted"))
                 .isEqualTo("PROVEN 1000");
         assertThat(lines(provider, "OPEN")).hasSize(1);
+        assertThat(values(json(get(OPS, "/v1/ledger/proof-of-cash")), "undecidedLines"))
+                .isEqualTo("1");
 
         poll(new OrderConfirmed(succeeding, merchant));
         stripe.refund(page(immediate), 100);

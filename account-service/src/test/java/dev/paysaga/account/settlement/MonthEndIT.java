@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The journal by booking date and the dated proof of cash. The statements are from March 2025, and are imported today. */
 class MonthEndIT extends SettlementTestBase {
@@ -36,6 +37,10 @@ class MonthEndIT extends SettlementTestBase {
         JsonNode proof = proof(31);
         List<JsonNode> suspended = lines(bank, "SUSPENDED");
         decide(suspended.get(0), "{'action': 'PAY_OUT'}").expectStatus().isOk();
+        assertThat(settled(proof(31))).containsExactly("-1250 false", "-40000 true");
+        assertThat(List.of(proof, proof(31)))
+                .map(each -> values(each, "undecidedLines"))
+                .containsExactly("2", "1");
         decide(suspended.get(1), "{'action': 'PAY_OUT', 'account': '~/FEES-" + bank + "-" + currency + "'}")
                 .expectStatus()
                 .isOk();
@@ -46,7 +51,8 @@ class MonthEndIT extends SettlementTestBase {
                 .contains(", final\n", "2025-03-03 OPENING_BALANCE", "2025-03-04 LINE", "2025-03-31 LINE")
                 .contains("assets:bank:" + bank + "  0.00 " + currency + " = 487.50 " + currency)
                 .doesNotContain("Rent");
-        assertThat(proof(31)).isEqualTo(proof);
+        assertThat(asOfItsDate(proof(31))).isEqualTo(asOfItsDate(proof));
+        assertThat(values(proof(31), "undecidedLines")).isEqualTo("0");
         assertThat(values(proof, "dateFinal", "unmatchedLines")).isEqualTo("true 2");
         assertThat(figures(bank, 31)).isEqualTo("PROVEN 90000 -41250 0 48750");
         assertThat(row(proof.path("currencies"), "currency", currency).path("openItems"))
@@ -130,7 +136,11 @@ class MonthEndIT extends SettlementTestBase {
 
         assertThat(values(proofOfCurrency(), "openCount", "suspense")).isEqualTo("0 0");
         assertThat(journal("2025-03-01", "2025-03-21")).isEqualTo(journal);
-        assertThat(proof(20)).isEqualTo(proof);
+        assertThat(asOfItsDate(proof(20))).isEqualTo(asOfItsDate(proof));
+        assertThat(List.of(proof, proof(20)))
+                .map(each -> values(each, "proven", "cleared", "undecidedLines"))
+                .containsExactly("false false 4", "false true 0");
+        assertThat(settled(proof(20))).hasSize(6).allMatch(item -> item.endsWith("true"));
         assertThat(open(20))
                 .containsExactlyInAnyOrder(
                         "OVERDUE 300", "OVERDUE 900", "OPEN 900", "OPEN 300", "OPEN 400", "OPEN 500");
@@ -272,6 +282,23 @@ class MonthEndIT extends SettlementTestBase {
     @Test
     void a_period_by_booking_date_has_no_times() {
         assertThat(problem(get(OPS, JOURNAL + "?to=2025-03-01T12:00:00Z"))).isEqualTo("400 invalid-request");
+    }
+
+    private List<String> settled(JsonNode proof) {
+        return row(proof.path("currencies"), "currency", currency)
+                .path("openItems")
+                .valueStream()
+                .map(item -> values(item, "amount", "settledSince"))
+                .toList();
+    }
+
+    /** A proof without what it says about later days. */
+    private static JsonNode asOfItsDate(JsonNode proof) {
+        JsonNode copy = proof.deepCopy();
+        for (String member : List.of("cleared", "undecidedLines", "settledCount", "settledSince")) {
+            copy.findParents(member).forEach(owner -> ((ObjectNode) owner).remove(member));
+        }
+        return copy;
     }
 
     private void assertProvenOnEveryDay() {

@@ -18,7 +18,10 @@ public final class ProofCommand extends LedgerCommand {
             description = "As of the end of this day, by booking date. Default: now.")
     private @Nullable LocalDate date;
 
-    @Option(names = "--strict", description = "Also fail if a line is unmatched, or if --date is not final.")
+    @Option(
+            names = "--strict",
+            description =
+                    "Also fail if a line is unmatched; with --date, only if it still needs a decision, or the date is not final.")
     private boolean strict;
 
     @Option(names = "--json", description = "Print JSON, with amounts in minor units.")
@@ -33,8 +36,8 @@ public final class ProofCommand extends LedgerCommand {
             ProofText.print(proof, out);
         }
         // Release 0.3.0 reports neither, and so fails.
-        boolean closed = proof.path("unmatchedLines").asLong(1) == 0
+        boolean closed = ProofText.undecided(proof) == 0
                 && (date == null || proof.path("dateFinal").asBoolean());
-        return proof.path("proven").asBoolean() && (closed || !strict) ? 0 : 1;
+        return ProofText.isCleared(proof) && (closed || !strict) ? 0 : 1;
     }
 }

@@ -5,8 +5,9 @@ import dev.paysaga.events.Amounts;
 import dev.paysaga.stack.cli.Terminal;
 import dev.paysaga.stack.processes.Layout;
 import java.io.PrintStream;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,25 +19,31 @@ public final class ProofText {
     public static void print(JsonNode proof, PrintStream out) {
         out.println("Proof of cash"
                 + (proof.hasNonNull("date") ? " as of " + proof.path("date").asText() : ""));
-        proof.path("sources").forEach(source -> printSource(source, out));
-        proof.path("currencies")
-                .forEach(currency ->
-                        printCurrency(currency, proof.path("sources").findValuesAsText("currency"), out));
+        proof.path("sources")
+                .forEach(source -> printSource(source, proof.path("cleared").asBoolean(), out));
+        proof.path("currencies").forEach(currency -> printCurrency(currency, proof, out));
         out.println();
         long unmatched = proof.path("unmatchedLines").asLong();
         if (proof.path("sources").isEmpty()) {
             out.println("NOT PROVEN: there are no sources. See docs/settlement.md.");
-        } else if (!proof.path("proven").asBoolean()) {
+        } else if (!isCleared(proof)) {
             out.println("NOT PROVEN: see the lines marked with !");
-        } else if (unmatched > 0) {
+        } else if (unmatched > 0 && undecided(proof) > 0) {
             out.println("PROVEN, WITH UNMATCHED LINES: the balances agree, but the ledger lacks these lines.");
+        } else if (unmatched > 0 || !proof.path("proven").asBoolean()) {
+            out.println("PROVEN: the balances agree, and nothing that was open on this day needs a decision.");
         } else {
             out.println("PROVEN: nothing is unproven, unexplained, suspended or overdue.");
         }
-        if (unmatched > 0) {
-            out.println("Unmatched lines: " + unmatched);
-            proof.path("currencies").forEach(currency -> printUnmatched(currency, out));
-        }
+        printItems(
+                "Unmatched lines: " + undecided(proof),
+                proof,
+                item -> item.path("type").asText().equals("LINE")
+                        && !item.path("settledSince").asBoolean()
+                        && !awaitsProvider(item, proof),
+                out);
+        printItems("Still pending at the provider:", proof, item -> awaitsProvider(item, proof), out);
+        printItems("Settled since:", proof, item -> item.path("settledSince").asBoolean(), out);
         if (proof.hasNonNull("date")) {
             out.println(
                     proof.path("dateFinal").asBoolean()
@@ -45,18 +52,41 @@ public final class ProofText {
         }
     }
 
-    private static void printUnmatched(JsonNode sums, PrintStream out) {
-        for (JsonNode item : sums.path("openItems")) {
-            if (item.path("type").asText().equals("LINE")) {
-                out.printf(
-                        "    %s %16s  %s: %s%n",
-                        item.path("date").asText(),
-                        Amounts.format(
-                                item.path("amount").asLong(),
-                                sums.path("currency").asText()),
-                        item.path("source").asText(),
-                        plain(item, "counterparty", "reference", "text"));
+    /** Release 0.4.0 does not report what has settled since. */
+    static boolean isCleared(JsonNode proof) {
+        return proof.path("cleared").asBoolean(proof.path("proven").asBoolean());
+    }
+
+    /** The number of lines that fail a strict proof. Without a date, those are all unmatched ones. */
+    static long undecided(JsonNode proof) {
+        long unmatched = proof.path("unmatchedLines").asLong(1);
+        return proof.hasNonNull("date") ? proof.path("undecidedLines").asLong(unmatched) : unmatched;
+    }
+
+    private static boolean awaitsProvider(JsonNode item, JsonNode proof) {
+        return proof.hasNonNull("date") && item.path("awaitsProvider").asBoolean();
+    }
+
+    private static void printItems(String heading, JsonNode proof, Predicate<JsonNode> listed, PrintStream out) {
+        var rows = new ArrayList<String>();
+        for (JsonNode sums : proof.path("currencies")) {
+            for (JsonNode item : sums.path("openItems")) {
+                if (listed.test(item)) {
+                    rows.add("    %s %16s  %s: %s"
+                            .formatted(
+                                    item.path("date").asText(),
+                                    Amounts.format(
+                                            item.path("amount").asLong(),
+                                            sums.path("currency").asText()),
+                                    item.path(item.path("type").asText().equals("LINE") ? "source" : "kind")
+                                            .asText(),
+                                    plain(item, "counterparty", "reference", "text")));
+                }
             }
+        }
+        if (!rows.isEmpty()) {
+            out.println(heading);
+            rows.forEach(out::println);
         }
     }
 
@@ -69,6 +99,10 @@ public final class ProofText {
     }
 
     public static void printSource(JsonNode source, PrintStream out) {
+        printSource(source, false, out);
+    }
+
+    private static void printSource(JsonNode source, boolean cleared, PrintStream out) {
         String status = source.path("status").asText();
         out.printf(
                 "%n%s %s (%s): %s%n",
@@ -88,12 +122,14 @@ public final class ProofText {
         }
         rowUnlessZero("Fees paid", source, "fees", out);
         rowUnlessZero("Payouts in transit", source, "inTransit", out);
-        warn(
-                source,
-                "unprovenPayouts",
-                "was paid to a bank without a source. Create one, then run: " + Layout.command("sources change ")
-                        + source.path("source").asText() + " --pays-to NAME --payout-text TEXT",
-                out);
+        if (!cleared) {
+            warn(
+                    source,
+                    "unprovenPayouts",
+                    "was paid to a bank without a source. Create one, then run: " + Layout.command("sources change ")
+                            + source.path("source").asText() + " --pays-to NAME --payout-text TEXT",
+                    out);
+        }
         if (source.path("statementMissing").asBoolean()) {
             out.println("!   A recent statement is missing.");
         }
@@ -102,7 +138,7 @@ public final class ProofText {
         }
     }
 
-    private static void printCurrency(JsonNode sums, List<String> withSource, PrintStream out) {
+    private static void printCurrency(JsonNode sums, JsonNode proof, PrintStream out) {
         String currency = sums.path("currency").asText();
         out.printf("%n  %s%n", currency);
         row("Cash, including transit", sums, "cash", out);
@@ -114,10 +150,12 @@ public final class ProofText {
             out.println("    Fees, unproven payouts and deposits that no statement has confirmed lower the surplus.");
         }
         sums.path("missingSources").forEach(missing -> printMissing(missing, currency, out));
-        if (!withSource.contains(currency) && isZero(sums, "converted")) {
+        if (!proof.path("sources").findValuesAsText("currency").contains(currency) && isZero(sums, "converted")) {
             warn(sums, "owed", "is owed in a currency without a source.", out);
         }
-        warn(sums, "suspense", "is in suspense.", out);
+        if (!proof.path("cleared").asBoolean()) {
+            warn(sums, "suspense", "is in suspense.", out);
+        }
         JsonNode items = sums.path("openItems");
         if (!items.isEmpty()) {
             out.println("    Open items: " + sums.path("openCount")
@@ -125,9 +163,10 @@ public final class ProofText {
         }
         for (JsonNode item : items) {
             String status = item.path("status").asText();
+            boolean settled = item.path("settledSince").asBoolean();
             out.printf(
-                    "%s   %-9s %s %4d d %16s  %s %s %s%n",
-                    mark(!status.equals("OPEN")),
+                    "%s   %-9s %s %4d d %16s  %s %s %s%s%n",
+                    mark(!status.equals("OPEN") && !settled),
                     status,
                     item.path("date").asText(),
                     item.path("ageDays").asInt(),
@@ -136,7 +175,8 @@ public final class ProofText {
                             ? "line of " + item.path("source").asText()
                             : item.path("kind").asText(),
                     item.path("id").asText(),
-                    plain(item, "reference"));
+                    plain(item, "reference"),
+                    settled ? " (settled since)" : "");
         }
     }
 

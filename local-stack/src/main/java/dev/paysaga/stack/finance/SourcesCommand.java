@@ -107,7 +107,8 @@ public final class SourcesCommand extends PaysagaCommand {
         @Option(
                 names = "--unrelated",
                 paramLabel = "TEXT",
-                description = "For a bank: debits with this text, such as Rent, need no decision. Can be repeated."
+                description = "A bank's debits with this text, such as Rent, or a provider's lines of this category,"
+                        + " such as financing_paydown, need no decision. Can be repeated."
                         + " Replaces the earlier texts; '' removes them.")
         private @Nullable List<String> unrelatedTexts;
 

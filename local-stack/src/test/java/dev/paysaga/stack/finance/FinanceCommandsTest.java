@@ -151,6 +151,26 @@ class FinanceCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            # cleared | undecided | the line's state | exit code | listed under
+            true      | 0         | settledSince     | 0         | Settled since:
+            true      | 0         | awaitsProvider   | 0         | Still pending at the provider:
+            true      | 1         | other            | 1         | Unmatched lines: 1
+            false     | 0         | settledSince     | 1         | Settled since:
+            """)
+    void a_strict_proof_of_a_date_fails_only_for_what_still_needs_a_decision(
+            boolean cleared, int undecided, String state, int code, String heading) {
+        response = """
+                {"date": "2025-12-31", "dateFinal": true, "proven": false, "cleared": %s, "unmatchedLines": 1, "undecidedLines": %d,
+                 "sources": [{"currency": "EUR"}], "currencies": [{"currency": "EUR", "openItems": [
+                     {"type": "LINE", "source": "main", "amount": -40000, "date": "2025-12-03", "text": "Rent", "%s": true}]}]}""".formatted(cleared, undecided, state);
+
+        assertThat(run("proof --date 2025-12-31 --strict")).isEqualTo(code);
+        assertThat(output.toString(UTF_8).replaceAll("\\s+", " "))
+                .contains(heading + " 2025-12-03 -400.00 EUR main: Rent");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             97                     | -9603 | 1 | true       | 0.97 EUR
             97 --accept-difference | -9603 | 0 | false      | 0.97 EUR
             97 --dry-run           | -9603 | 0 | true       | 0.97 EUR

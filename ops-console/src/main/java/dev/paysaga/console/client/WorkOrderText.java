@@ -127,10 +127,19 @@ public record WorkOrderText(
                     WEBHOOK_PROPOSED -> general(kind, "Check the details below, then approve or reject it.", null);
             case LINE_SUSPENDED ->
                 new WorkOrderText(
-                        "A bank or provider statement has " + amount + " that belongs to no known payment.",
-                        "If a transfer is suggested below, match the line with it. Otherwise find out whose money it is, and choose “Assign the money”.",
+                        "A bank or provider statement has " + amount
+                                + " that no recorded payment explains. It is set aside until you decide.",
+                        "If a transfer is suggested below, match the line with it. If the line is already matched, this is the amount by which it was"
+                                + " short or too high: assign it to that payer's account, or to the bank's fees."
+                                + " Otherwise find out whose money it is, and choose “Assign the money”.",
                         null,
                         true);
+            case SETTLED_ELSEWHERE ->
+                new WorkOrderText(
+                        "Stripe reports payments whose money stays at PayPal, so the proof of cash cannot check that money.",
+                        "In Stripe's dashboard, open the payment method PayPal and change its settlement preference to settle on Stripe."
+                                + " Then choose “Accept as is”. These payments already count for the merchant, so do not assign PayPal's money again.",
+                        ACCEPT);
             case DIFFERENCE_SUSPENDED ->
                 new WorkOrderText(
                         "An operator has set aside a difference of " + amount + " until its cause is known.",

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An open transfer that an unmatched statement line names or has the amount of. */
 public record CandidateItem(
-        UUID transferId, String kind, @Nullable String reference, LocalDate date, String account) {
+        UUID transferId, String kind, @Nullable String reference, long amount, LocalDate date, String account) {
 
     public record Page(List<CandidateItem> transfers) {}
 }

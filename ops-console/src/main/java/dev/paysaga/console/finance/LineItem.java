@@ -17,6 +17,7 @@ public record LineItem(
         long amount,
         long fee,
         String kind,
+        @Nullable String category,
         @Nullable String reference,
         @Nullable String text,
         @Nullable String counterparty,
@@ -26,13 +27,13 @@ public record LineItem(
 
     public record Page(List<LineItem> lines, boolean hasMore) {}
 
-    /** Whether a text of its source has posted it. */
+    /** Whether a rule of its source has posted it. */
     public boolean isUnrelated() {
         return "MATCHED".equals(status) && matchId == null && kind.equals("OTHER");
     }
 
     public String details() {
-        return Stream.of(counterparty, reference, text)
+        return Stream.of(kind.equals("OTHER") ? category : null, counterparty, reference, text)
                 .filter(Objects::nonNull)
                 .distinct()
                 .collect(Collectors.joining(" · "));

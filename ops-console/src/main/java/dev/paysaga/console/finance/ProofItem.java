@@ -15,7 +15,9 @@ public record ProofItem(
         @Nullable LocalDate date,
         boolean dateFinal,
         boolean proven,
+        boolean cleared,
         long unmatchedLines,
+        @Nullable Long undecidedLines,
         List<Source> sources,
         List<Currency> currencies) {
 
@@ -49,6 +51,7 @@ public record ProofItem(
             long openCount,
             long suspendedCount,
             long overdueCount,
+            long settledCount,
             List<OpenItem> openItems) {
 
         /** Release 0.3.0 of account-service does not report conversions. */
@@ -73,10 +76,16 @@ public record ProofItem(
             long amount,
             LocalDate date,
             int ageDays,
-            @Nullable UUID workOrderId) {
+            @Nullable UUID workOrderId,
+            boolean settledSince,
+            boolean awaitsProvider) {
 
         public boolean isLine() {
             return type.equals("LINE");
+        }
+
+        public boolean needsDecision() {
+            return isLine() && !settledSince && !awaitsProvider;
         }
 
         public String details() {
@@ -84,6 +93,15 @@ public record ProofItem(
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(" · "));
         }
+    }
+
+    /** Release 0.4.0 of account-service does not report what has settled since. */
+    public long undecided() {
+        return Objects.requireNonNullElse(undecidedLines, unmatchedLines);
+    }
+
+    public boolean passes() {
+        return proven || cleared;
     }
 
     public String openItemsAddress() {

@@ -32,7 +32,7 @@ public record SuspendedLine(boolean stored, List<CandidateItem> candidates) {
                 .filter(transfer -> transfer.account().equals(account))
                 .findFirst()
                 .map(transfer -> "This could post the money twice, and will be refused: " + account
-                        + " has an open transfer of this amount from " + transfer.date()
+                        + " has an open transfer from " + transfer.date()
                         + ". Go back and match the line with it.");
     }
 }

@@ -332,9 +332,36 @@ final class StripeInquiry {
                     status,
                     !DECIDED.contains(status),
                     dueBy,
-                    new StripeDisputeAmounts(dispute, amount, currency, earlier).transactions()));
+                    transactions(dispute, amount, intent)));
         }
         return disputes;
+    }
+
+    /** If a payment's money stays at PayPal, no balance transaction shows what a dispute takes. The dispute itself stands for one. */
+    private List<Snapshot.BalanceTransaction> transactions(Dispute dispute, long amount, PaymentIntent intent)
+            throws StripeException, ProviderFailure {
+        var taken = new Snapshot.BalanceTransaction(dispute.getId(), -amount);
+        if (earlier != null
+                && earlier.disputes().stream()
+                                .flatMap(old -> old.transactions().stream())
+                                .filter(old -> old.id().equals(taken.id()))
+                                .findAny()
+                                .orElse(null)
+                        instanceof Snapshot.BalanceTransaction posted) {
+            return "won".equals(dispute.getStatus())
+                    ? List.of(posted, new Snapshot.BalanceTransaction(posted.id() + "/won", -posted.amount()))
+                    : List.of(posted);
+        }
+        List<Snapshot.BalanceTransaction> stated =
+                new StripeDisputeAmounts(dispute, amount, currency, earlier).transactions();
+        return stated.isEmpty() && "lost".equals(dispute.getStatus()) && bypassesBalance(intent)
+                ? List.of(taken)
+                : stated;
+    }
+
+    private boolean bypassesBalance(PaymentIntent intent) throws StripeException, ProviderFailure {
+        return present(intent.getLatestChargeObject(), "latest_charge").getBalanceTransaction() instanceof String id
+                && present(stripe.v1().balanceTransactions().retrieve(id).getAmount(), "amount") == 0;
     }
 
     private static <T extends HasId> List<T> oldestFirst(Pages<T> pages) throws StripeException, ProviderFailure {

@@ -17,7 +17,9 @@ public record Assignment(AssignedLine line, long amount) {
         UNMATCHED,
         IN_SUSPENSE,
         /** It went to fees or out of the ledger, so the account has kept the transfer's full amount. */
-        WRITTEN_OFF
+        WRITTEN_OFF,
+        /** An operator has matched the transfer with lines that do not name it, which can be a mistake. */
+        MATCHED_BY_HAND
     }
 
     /**
@@ -43,6 +45,9 @@ public record Assignment(AssignedLine line, long amount) {
                             case WRITTEN_OFF ->
                                 ". An earlier line fell short of it: assign this one to where that difference went."
                                         + " If it is further money, then record that under a new number.";
+                            case MATCHED_BY_HAND ->
+                                ". It was matched by hand with a line that does not name it. If that line was someone else's,"
+                                        + " assign this one in its place. If this is further money, record it under a new number and match the two.";
                         });
     }
 }

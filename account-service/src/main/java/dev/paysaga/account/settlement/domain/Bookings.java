@@ -26,6 +26,7 @@ final class Bookings {
     private final List<Transfer> transfers = new ArrayList<>();
     private final List<AccountWorkOrder> opened = new ArrayList<>();
     private final List<UUID> settled = new ArrayList<>();
+    private final List<StatementLine> bypassed = new ArrayList<>();
 
     Bookings(Source source, Instant now) {
         this.source = source;
@@ -61,7 +62,7 @@ final class Bookings {
         return transfer;
     }
 
-    /** Posts a bank's line as a fee or as unrelated business. */
+    /** Posts a line as a bank's fee or as unrelated business. */
     void closeByRule(StatementLine line) {
         postByRule(line, "rule", line.gross());
         close(line, null);
@@ -98,7 +99,8 @@ final class Bookings {
         long excess = Math.subtractExact(line.gross(), transfer.amount());
         // Without a posting, the ledger has contained the line since the transfer. A proof of an earlier date relies on
         // this.
-        Instant at = own && excess == 0 && line.status() != Status.SUSPENDED ? transfer.createdAt() : now;
+        boolean unposted = line.status() != Status.SUSPENDED && !line.isPostedByRule();
+        Instant at = own && excess == 0 && unposted ? transfer.createdAt() : now;
         if (!own) {
             post(Transfer.Kind.SETTLEMENT, line, transfer.account(), transfer.account(), transfer.amount());
         }
@@ -146,8 +148,10 @@ final class Bookings {
             suspend(
                     current(line),
                     difference,
-                    "is over " + source.format(line.gross()) + ", and names transfer "
-                            + named.getFirst().id() + (named.size() == 1 ? "" : " and " + (named.size() - 1) + " more")
+                    "is over " + source.format(line.gross()) + ", and was matched with "
+                            + named.getFirst().reference()
+                            + (named.size() == 1 ? "" : " and " + (named.size() - 1) + " more")
+                            + " over " + source.format(sum(named))
                             + ". The difference");
         }
     }
@@ -168,6 +172,21 @@ final class Bookings {
                 -transfer.amount(),
                 transfer.currency()));
         put(transfer.with(line.id(), null));
+    }
+
+    /** Matches a line without an amount with its transfer, whose money the provider has reported but never held. */
+    void bypass(StatementLine line, ExpectedTransfer transfer) {
+        transfers.add(Transfer.ofLine(
+                Transfer.Kind.SETTLEMENT,
+                line.id(),
+                "elsewhere " + transfer.id(),
+                transfer.account(),
+                Account.external(transfer.currency()),
+                -transfer.amount(),
+                transfer.currency()));
+        close(line, line.id());
+        put(transfer.with(line.id(), null));
+        bypassed.add(line);
     }
 
     /** Marks a line as matched, and posts it as the result of a conversion. */
@@ -211,6 +230,7 @@ final class Bookings {
                 List.copyOf(transfers),
                 List.copyOf(expected.values()),
                 List.copyOf(opened),
-                List.copyOf(settled));
+                List.copyOf(settled),
+                List.copyOf(bypassed));
     }
 }

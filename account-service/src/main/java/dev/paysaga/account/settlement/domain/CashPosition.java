@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,11 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
      */
     public record OwnAccount(String key, String currency, BigInteger balance, Instant since) {}
 
-    /** How a source's lines and transfers stand relative to its latest stated balance. See {@link SourceProof}. */
+    /**
+     * How a source's lines and transfers stand relative to its latest stated balance. See {@link SourceProof}.
+     *
+     * @param stillUnproven the unproven payouts that still have no bank source
+     */
     public record SourceItems(
             String source,
             @Nullable LocalDate statedOn,
@@ -46,21 +51,35 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
             BigInteger transfersNotStated,
             BigInteger reserves,
             BigInteger unprovenPayouts,
+            BigInteger stillUnproven,
             long pendingLines,
             boolean statementMissing) {}
 
     /** @param first the most urgent ones */
-    public record OpenItems(long open, long lines, long suspended, long overdue, List<ProofOfCash.OpenItem> first) {
-        static final OpenItems NONE = new OpenItems(0, 0, 0, 0, List.of());
+    public record OpenItems(
+            long open, long lines, long suspended, long overdue, Since since, List<ProofOfCash.OpenItem> first) {
+        static final OpenItems NONE = new OpenItems(0, 0, 0, 0, new Since(0, 0, 0, BigInteger.ZERO), List.of());
     }
 
-    /** @param open by currency */
+    /**
+     * What has become of the open items.
+     *
+     * @param stillFailing the suspended and overdue ones that have not settled
+     * @param linesInSuspense the amount that the lines had in suspense on the date
+     */
+    public record Since(long settled, long undecidedLines, long stillFailing, BigInteger linesInSuspense) {}
+
+    /**
+     * @param open by currency
+     * @param otherSuspense the currencies that now have money in suspense which is no line's
+     */
     public ProofOfCash prove(
             @Nullable LocalDate date,
             boolean dateFinal,
             List<Source> sources,
             Map<String, SourceItems> items,
-            Map<String, OpenItems> open) {
+            Map<String, OpenItems> open,
+            Set<String> otherSuspense) {
         List<SourceProof> bySource = sources.stream()
                 .map(source -> prove(source, Objects.requireNonNull(items.get(source.name()))))
                 .toList();
@@ -75,11 +94,36 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
                 .sorted()
                 .map(currency -> prove(currency, sources, open.getOrDefault(currency, OpenItems.NONE)))
                 .toList();
-        boolean proven = !sources.isEmpty()
-                && IntStream.range(0, sources.size()).allMatch(i -> isProven(sources.get(i), bySource.get(i)))
-                && byCurrency.stream().allMatch(currency -> isProven(currency, sources));
-        long unmatched = open.values().stream().mapToLong(OpenItems::lines).sum();
-        return new ProofOfCash(date, dateFinal, proven, unmatched, bySource, byCurrency);
+        boolean agrees = !sources.isEmpty()
+                && IntStream.range(0, sources.size()).allMatch(i -> agrees(sources.get(i), bySource.get(i)))
+                && byCurrency.stream().allMatch(currency -> isCovered(currency, sources));
+        boolean proven = agrees
+                && bySource.stream().allMatch(source -> source.unprovenPayouts().signum() == 0)
+                && byCurrency.stream()
+                        .allMatch(sums ->
+                                sums.suspense().signum() == 0 && sums.suspendedCount() + sums.overdueCount() == 0);
+        boolean settled = agrees
+                && date != null
+                && sources.stream()
+                        .map(source -> Objects.requireNonNull(items.get(source.name())))
+                        .allMatch(source -> source.stillUnproven().signum() == 0)
+                && byCurrency.stream()
+                        .allMatch(sums -> hasSettled(
+                                sums,
+                                open.getOrDefault(sums.currency(), OpenItems.NONE)
+                                        .since(),
+                                otherSuspense.contains(sums.currency())));
+        return new ProofOfCash(
+                date,
+                dateFinal,
+                proven,
+                proven || settled,
+                open.values().stream().mapToLong(OpenItems::lines).sum(),
+                open.values().stream()
+                        .mapToLong(each -> each.since().undecidedLines())
+                        .sum(),
+                bySource,
+                byCurrency);
     }
 
     private SourceProof prove(Source source, SourceItems items) {
@@ -141,6 +185,7 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
                 open.open(),
                 open.suspended(),
                 open.overdue(),
+                open.since().settled(),
                 open.first());
     }
 
@@ -169,26 +214,25 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
     }
 
     /** A retired source without money needs no statement. */
-    private static boolean isProven(Source source, SourceProof proof) {
+    private static boolean agrees(Source source, SourceProof proof) {
         boolean unused = source.retired()
                 && proof.status() == Status.UNPROVEN
                 && proof.ledger().signum() == 0;
-        return (proof.status() == Status.PROVEN || unused)
-                && proof.pendingLines() == 0
-                && !proof.statementMissing()
-                && proof.unprovenPayouts().signum() == 0;
+        return (proof.status() == Status.PROVEN || unused) && proof.pendingLines() == 0 && !proof.statementMissing();
     }
 
-    private boolean isProven(CurrencyProof proof, List<Source> sources) {
+    private boolean isCovered(CurrencyProof proof, List<Source> sources) {
         boolean covered = proof.owed().signum() == 0
                 || sources.stream()
                         .anyMatch(source ->
                                 source.currency().equals(proof.currency()) || converts(source, proof.currency()));
-        return covered
-                && proof.suspense().signum() == 0
-                && proof.missingSources().isEmpty()
-                && proof.suspendedCount() == 0
-                && proof.overdueCount() == 0;
+        return covered && proof.missingSources().isEmpty();
+    }
+
+    /** Suspense that is no line's has no open item, so it has settled only if none is left. */
+    private static boolean hasSettled(CurrencyProof proof, Since since, boolean otherSuspenseNow) {
+        return since.stillFailing() == 0
+                && (!otherSuspenseNow || proof.suspense().equals(since.linesInSuspense()));
     }
 
     private BigInteger balance(String key) {

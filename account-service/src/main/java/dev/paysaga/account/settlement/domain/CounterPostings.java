@@ -51,7 +51,7 @@ public final class CounterPostings {
                                 end -> counter.afterResolution(transfer, end), () -> counter.release(transfer));
             }
         }
-        return new MatchDecision(List.of(), counter.transfers, List.of(), counter.opened, counter.settled);
+        return new MatchDecision(List.of(), counter.transfers, List.of(), counter.opened, counter.settled, List.of());
     }
 
     private void release(Transfer suspension) {

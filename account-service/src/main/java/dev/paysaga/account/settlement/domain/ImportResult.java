@@ -48,6 +48,7 @@ public record ImportResult(
             long amount,
             long fee,
             String kind,
+            @Nullable String category,
             @Nullable String reference,
             @Nullable String text,
             @Nullable String counterparty) {}

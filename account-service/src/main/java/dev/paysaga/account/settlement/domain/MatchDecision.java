@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expected new payouts, and expected transfers whose match has changed
  * @param settled the work orders of suspended lines that are now matched
+ * @param bypassed the lines whose transfer's money is not in the provider's balance
  */
 public record MatchDecision(
         List<LineChange> lines,
         List<Transfer> transfers,
         List<ExpectedChange> expected,
         List<AccountWorkOrder> opened,
-        List<UUID> settled) {
+        List<UUID> settled,
+        List<StatementLine> bypassed) {
 
     /**
      * @param postedAt since when the ledger contains its gross amount; null if that has not changed

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * line                       matches                                        posting
  * charge, refund, dispute    the transfer with its provider's id            none; an excess goes to suspense
  * the same, converted        that transfer, in the payment's currency       each amount to CONVERSION in its currency
+ * the same, without amount   that transfer: its money is elsewhere          EXTERNAL to CLEARING
  * refund and its failure     each other, if the ledger has neither          none; if the rate has changed, both to CONVERSION
  * charge and its failure     the same                                       the same
  * fee                                                                       FEES to the source
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
  * deposit, withdrawal        the only one of this amount that it names      the source to EXTERNAL
  * the same, other amounts    all that it names: {@link NamedPayments}       the same; the difference goes to suspense
  * reserve                                                                   none
- * bank's unrelated debit     nothing, until a transfer claims it            EXTERNAL to BANK
+ * unrelated business         nothing, until a transfer claims it            the source to EXTERNAL
  * other, after the grace                                                    the source to SUSPENSE
  * </pre>
  */
@@ -134,6 +135,8 @@ public final class Matching {
                 matching.match(bookings.current(line));
             } else if (line.isPostedByRule()) {
                 matching.takeNamed(line);
+            } else if (line.gross() == 0) {
+                matching.bypassing(line).ifPresent(transfer -> bookings.bypass(line, transfer));
             } else if (line.isUnprovenPayout() && source.paysTo() != null) {
                 matching.redirectPayout(line);
             }
@@ -158,7 +161,11 @@ public final class Matching {
     }
 
     private void match(StatementLine line) {
-        if (line.gross() == 0 && cardTransfer(line).filter(this::isConverted).isEmpty()) {
+        if (bypassing(line).orElse(null) instanceof ExpectedTransfer transfer) {
+            bookings.bypass(line, transfer);
+            return;
+        }
+        if (line.gross() == 0 && cardTransfer(line).isEmpty()) {
             bookings.close(line, line.id());
             return;
         }
@@ -173,34 +180,42 @@ public final class Matching {
             }
             case RESERVE -> bookings.keep(line.with(Status.MATCHED, line.id(), 0), null);
             case PAYOUT, PAYOUT_REVERSAL -> payOut(line);
-            default -> {
-                if (source.providerAccountId() != null) {
-                    cardTransfer(line).ifPresent(transfer -> confirm(line, transfer));
-                } else {
-                    takeNamed(line);
-                }
-            }
+            default -> takeNamed(line);
         }
     }
 
     private void takeNamed(StatementLine line) {
-        payout(line).or(() -> deposit(line)).ifPresent(transfer -> take(line, transfer));
+        if (source.providerAccountId() != null) {
+            cardTransfer(line).ifPresent(transfer -> confirm(line, transfer));
+        } else {
+            payout(line).or(() -> deposit(line)).ifPresent(transfer -> take(line, transfer));
+        }
+    }
+
+    /** The transfer of a line without an amount. A converted refund can be so small that it rounds to 0, but a charge cannot. */
+    private Optional<ExpectedTransfer> bypassing(StatementLine line) {
+        return line.gross() != 0
+                ? Optional.empty()
+                : cardTransfer(line).filter(transfer -> !isConverted(transfer) || line.kind() == Line.Kind.CHARGE);
     }
 
     private boolean hasRule(StatementLine line) {
-        return source.type() == Source.Type.BANK
-                && line.isUnmatched()
-                && (line.kind() == Line.Kind.FEE || isUnrelated(line));
+        return line.isUnmatched()
+                && (source.type() == Source.Type.BANK
+                        ? line.kind() == Line.Kind.FEE || isUnrelatedDebit(line)
+                        : line.kind() == Line.Kind.OTHER
+                                && source.isUnrelatedCategory(line.category())
+                                && withLookupOf(line).findAny().isEmpty());
     }
 
     /**
      * Payers choose the text of a credit, so only debits count. One that can be a returned deposit or payout, or a withdrawal with a
      * wrong number or amount, is left to an operator.
      */
-    private boolean isUnrelated(StatementLine line) {
+    private boolean isUnrelatedDebit(StatementLine line) {
         return line.gross() < 0
                 && Words.hasAny(line.text() + " | " + line.counterparty(), source.unrelatedTexts())
-                && lookups(source, line, depositLengths).stream().noneMatch(byLookup::containsKey)
+                && withLookupOf(line).findAny().isEmpty()
                 && candidates.sources().stream().noneMatch(provider -> isPayoutOf(provider, line))
                 && candidates.transfers().stream()
                         .map(bookings::current)

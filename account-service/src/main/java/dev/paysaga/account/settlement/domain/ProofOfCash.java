@@ -10,15 +10,19 @@ import org.jspecify.annotations.Nullable;
  * Where the money is, who is owed it, and what is open. Positive amounts are money that the business holds or owes.
  *
  * @param date null for the present
- * @param dateFinal whether every source's statements reach the end of the date, so that this proof no longer changes
+ * @param dateFinal whether every source's statements reach the end of the date, so that its figures no longer change
  * @param proven whether nothing is unproven, unexplained, suspended or overdue
+ * @param cleared as {@code proven}, except for what has settled since the date
+ * @param undecidedLines the unmatched lines that have not settled since, and do not await their provider
  * @param unmatchedLines the number of lines among the open items. Those that are not in suspense can be part of a proven report
  */
 public record ProofOfCash(
         @Nullable LocalDate date,
         boolean dateFinal,
         boolean proven,
+        boolean cleared,
         long unmatchedLines,
+        long undecidedLines,
         List<SourceProof> sources,
         List<CurrencyProof> currencies) {
 
@@ -59,7 +63,8 @@ public record ProofOfCash(
      * @param converted what providers have converted into this currency; negative if out of it
      * @param surplus cash - owed - suspense - converted
      * @param missingSources the provider accounts that hold cash and have no source
-     * @param openItems the first 200: suspended and overdue ones first, then lines before transfers, then by age
+     * @param settledCount the open items that have been matched or decided since the date
+     * @param openItems the first 200: settled ones last, suspended and overdue ones first, then lines before transfers, then by age
      */
     public record CurrencyProof(
             String currency,
@@ -72,6 +77,7 @@ public record ProofOfCash(
             long openCount,
             long suspendedCount,
             long overdueCount,
+            long settledCount,
             List<OpenItem> openItems) {}
 
     /** @param startDate the day of its registration, or of its first charge if it has a source, in UTC; if the provider converts the currency, the start of the source that it settles in */
@@ -83,6 +89,8 @@ public record ProofOfCash(
      * @param status OPEN, SUSPENDED or OVERDUE
      * @param source null for a deposit or an outside payment, which several sources can confirm
      * @param text of a bank's line, until it is erased
+     * @param settledSince whether it has been matched or decided since the proof's date
+     * @param awaitsProvider whether it is the line of a debit or refund that the provider has yet to decide
      */
     public record OpenItem(
             String type,
@@ -96,5 +104,7 @@ public record ProofOfCash(
             long amount,
             LocalDate date,
             int ageDays,
-            @Nullable UUID workOrderId) {}
+            @Nullable UUID workOrderId,
+            boolean settledSince,
+            boolean awaitsProvider) {}
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param payoutText what the bank's lines of this provider's payouts contain
  * @param paysTo the bank source that receives the payouts
  * @param merchantId whose deposits it receives; null for all merchants
- * @param unrelatedTexts words that mark a bank's debits as unrelated business, such as rent
+ * @param unrelatedTexts what marks unrelated business: words in a bank's debits, such as rent, or a provider's categories
  * @param retired whether no more statements are expected
  */
 public record Source(
@@ -137,6 +137,16 @@ public record Source(
 
     String format(long amount) {
         return Amounts.format(amount, currency);
+    }
+
+    boolean isUnrelatedCategory(@Nullable String category) {
+        return category != null
+                && unrelatedTexts.stream().map(Source::categoryKey).anyMatch(categoryKey(category)::equals);
+    }
+
+    /** Stripe writes financing_paydown in its API, and "Financing paydown" in its dashboard. */
+    public static String categoryKey(String category) {
+        return Words.folded(category).toLowerCase(Locale.ROOT).replace(' ', '_');
     }
 
     public boolean receivesDepositsOf(@Nullable String merchant) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A stored line as matching sees it.
  *
  * @param gross before the fee; positive is the account holder's gain
+ * @param category the provider's own name for its kind
  * @param providerRef the provider's id of the charge, refund, dispute or payout
  * @param text reference and text; empty once erased
  * @param matchId shared with its transfers; also set if only an excess is suspended
@@ -22,6 +23,7 @@ public record StatementLine(
         long gross,
         long fee,
         Line.Kind kind,
+        @Nullable String category,
         @Nullable String providerId,
         @Nullable String providerRef,
         String text,
@@ -51,7 +53,7 @@ public record StatementLine(
         return matchId != null && suspended != 0 && Long.signum(suspended) == Long.signum(gross);
     }
 
-    /** Whether it is a bank's fee or unrelated business. It has no match, so a transfer can still claim it. */
+    /** Whether it is a bank's fee, or unrelated business. It has no match, so a transfer can still claim it. */
     boolean isPostedByRule() {
         return status == Status.MATCHED && matchId == null && (kind == Line.Kind.FEE || kind == Line.Kind.OTHER);
     }
@@ -96,6 +98,7 @@ public record StatementLine(
                 gross,
                 fee,
                 kind,
+                category,
                 providerId,
                 reference,
                 text,
@@ -114,6 +117,7 @@ public record StatementLine(
                 gross,
                 fee,
                 kind,
+                category,
                 providerId,
                 providerRef,
                 text,

@@ -127,6 +127,7 @@ final class ImportRun {
                         line.amount(),
                         line.fee(),
                         line.kind().name(),
+                        line.category(),
                         line.details().reference(),
                         line.details().text(),
                         line.details().counterparty()));

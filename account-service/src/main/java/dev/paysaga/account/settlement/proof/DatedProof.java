@@ -64,12 +64,14 @@ final class DatedProof {
                     .replace("{suspended}", text(Status.SUSPENDED));
 
     static final String OPEN_ITEMS = OPEN + ", "
-            + ProofStore.openItems(
+            + OpenItemQuery.of(
                     """
-            select line_id, source, currency, kind, provider_ref, gross, in_suspense as suspended, day, work_order_id from open_lines
+            select line_id, source, currency, kind, provider_id, provider_ref, gross, in_suspense as suspended, day, work_order_id, status
+            from open_lines
             where in_suspense <> 0 or not is_posted and kind <> %s
             """.formatted(text(Line.Kind.RESERVE)),
-                    SettlementStatement.openTransfers("open_transfers", ":last::date"));
+                    SettlementStatement.openTransfers("open_transfers", ":last::date"),
+                    "(select match_id is not null from expected_transfers e where e.transfer_id = t.transfer_id)");
 
     /** Takes the first balance that reaches the day, less its later lines. Without one, it takes the latest balance. */
     static final String SOURCES = OPEN
@@ -77,7 +79,7 @@ final class DatedProof {
             select s.name as source, case when b.stated_on is not null then least(b.stated_on, :last::date) end as stated_on,
                    b.balance - coalesce(around.later, 0) as stated,
                    coalesce(l.not_posted, 0) as lines_not_posted, coalesce(l.reserves, 0) as reserves,
-                   coalesce(l.unproven, 0) as unproven_payouts,
+                   coalesce(l.unproven, 0) as unproven_payouts, coalesce(l.still_unproven, 0) as still_unproven,
                    coalesce(t.amount, 0) + coalesce(around.not_stated, 0) + {not scanned} as transfers_not_stated,
                    (select count(*) from statement_lines where source = s.name and due_at <= now() and booking_date <= :last::date) as pending_lines,
                    not s.retired and coalesce(b.stated_on, s.start_date) < least(:last::date, current_date) - {days} as statement_missing
@@ -98,7 +100,8 @@ final class DatedProof {
             ) around
             left join (
                 select source, sum(case when is_posted or kind = {reserve} then 0 else gross end - case when seen_at is null then fee else 0 end) as not_posted,
-                       -sum(gross) filter (where kind = {reserve}) as reserves, -sum(gross) filter (where is_unproven and is_posted) as unproven
+                       -sum(gross) filter (where kind = {reserve}) as reserves, -sum(gross) filter (where is_unproven and is_posted) as unproven,
+                       -sum(gross) filter (where is_unproven and is_posted and match_id is null) as still_unproven
                 from open_lines group by 1
             ) l on l.source = s.name
             left join (select account_key, sum(amount) as amount from open_transfers group by 1) t on t.account_key = s.account_key

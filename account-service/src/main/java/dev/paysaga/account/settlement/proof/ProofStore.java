@@ -7,22 +7,21 @@ import dev.paysaga.account.ledger.LedgerStore;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.settlement.SourceStore;
 import dev.paysaga.account.settlement.domain.CashPosition;
-import dev.paysaga.account.settlement.domain.CashPosition.OpenItems;
 import dev.paysaga.account.settlement.domain.CashPosition.SourceItems;
 import dev.paysaga.account.settlement.domain.ProofOfCash;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
+import dev.paysaga.events.WorkOrderKind;
 import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,10 +36,24 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class ProofStore {
 
     private static final String OPEN_NOW = "with "
-            + openItems("""
+            + OpenItemQuery.of(
+                    """
                     select l.*, s.currency, booking_date as day
                     from statement_lines l join statement_sources s on s.name = l.source where status in (%s, %s)
-                    """.formatted(text(Status.OPEN), text(Status.SUSPENDED)), SettlementStatement.OPEN_TRANSFERS);
+                    """.formatted(text(Status.OPEN), text(Status.SUSPENDED)),
+                    SettlementStatement.OPEN_TRANSFERS,
+                    "false");
+
+    /** The currencies that have money in suspense which is no stored line's. */
+    private static final String OTHER_SUSPENSE = """
+            select distinct currency from work_orders w
+            where status = 'OPEN' and kind in (%s, %s, %s, %s)
+              and not exists (select from statement_lines l where l.line_id = w.aggregate_id and l.work_order_id = w.id)
+            """.formatted(
+                    text(WorkOrderKind.CAPTURE_SUSPENDED),
+                    text(WorkOrderKind.REFUND_SUSPENDED),
+                    text(WorkOrderKind.DIFFERENCE_SUSPENDED),
+                    text(WorkOrderKind.LINE_SUSPENDED));
 
     private final JdbcClient jdbc;
     private final SourceStore sources;
@@ -61,30 +74,6 @@ final class ProofStore {
         this.snapshot = new TransactionTemplate(transactions);
     }
 
-    /** Ends a query after its {@code with}. It counts the open items of each currency, and returns the first 200. */
-    static String openItems(String lines, String transfers) {
-        return """
-                items as (
-                    select 'LINE' as type, line_id as id, case suspended when 0 then 'OPEN' else 'SUSPENDED' end as status, source, currency,
-                           kind, provider_ref as reference, case suspended when 0 then gross else suspended end as amount, day,
-                           case when suspended <> 0 then work_order_id end as work_order_id
-                    from (%s) l
-                    union all
-                    select 'TRANSFER', transfer_id, case when overdue then 'OVERDUE' else 'OPEN' end, source, currency, kind, reference, amount,
-                           expected_on, null
-                    from (%s) t
-                )
-                select i.*, nullif(concat_ws(' · ', nullif(d.reference, d.text), d.text), '') as text, d.counterparty from (
-                    select *, row_number() over (same order by status = 'OPEN', type, day, id) as position, count(*) over same as open,
-                           count(*) filter (where type = 'LINE') over same as lines,
-                           count(*) filter (where status = 'SUSPENDED') over same as suspended,
-                           count(*) filter (where status = 'OVERDUE') over same as overdue
-                    from items window same as (partition by currency)) i
-                left join lateral (select * from line_details where line_id = i.id limit 1) d on true
-                where position <= 200 order by currency, position
-                """.formatted(lines, transfers);
-    }
-
     /** @param date its end counts, by {@link BookingDates}; null for the present */
     ProofOfCash read(@Nullable LocalDate date) {
         ZoneId zone = dates.zone();
@@ -103,8 +92,10 @@ final class ProofStore {
                         null,
                         false,
                         sources.list(),
-                        sourceItems(jdbc.sql(SettlementStatement.SOURCES_NOW)),
-                        openItems(jdbc.sql(OPEN_NOW), LocalDate.ofInstant(sources.now(), zone)));
+                        sourceItems(jdbc.sql("select *, unproven_payouts as still_unproven from ("
+                                + SettlementStatement.SOURCES_NOW + ") s")),
+                        OpenItemQuery.read(jdbc.sql(OPEN_NOW), LocalDate.ofInstant(sources.now(), zone)),
+                        Set.of());
     }
 
     private ProofOfCash dated(LocalDate date, ZoneId zone, boolean ended) {
@@ -124,7 +115,10 @@ final class ProofStore {
                                 .filter(source -> !source.startDate().isAfter(date))
                                 .toList(),
                         sourceItems(jdbc.sql(DatedProof.SOURCES).params(parameters)),
-                        openItems(jdbc.sql(DatedProof.OPEN_ITEMS).params(parameters), date));
+                        OpenItemQuery.read(jdbc.sql(DatedProof.OPEN_ITEMS).params(parameters), date),
+                        jdbc.sql(OTHER_SUSPENSE)
+                                .query((row, number) -> row.getString(1))
+                                .set());
     }
 
     /** @param later what the ledger's own accounts have gained after the proof's date */
@@ -183,41 +177,12 @@ final class ProofStore {
                         sum(row, "transfers_not_stated"),
                         sum(row, "reserves"),
                         sum(row, "unproven_payouts"),
+                        sum(row, "still_unproven"),
                         row.getLong("pending_lines"),
                         row.getBoolean("statement_missing")))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(SourceItems::source, Function.identity()));
-    }
-
-    private static Map<String, OpenItems> openItems(JdbcClient.StatementSpec query, LocalDate asOf) {
-        var byCurrency = new HashMap<String, OpenItems>();
-        query.query(row -> {
-            var first = new OpenItems(
-                    row.getLong("open"),
-                    row.getLong("lines"),
-                    row.getLong("suspended"),
-                    row.getLong("overdue"),
-                    new ArrayList<>());
-            LocalDate day = row.getObject("day", LocalDate.class);
-            byCurrency
-                    .computeIfAbsent(row.getString("currency"), any -> first)
-                    .first()
-                    .add(new ProofOfCash.OpenItem(
-                            row.getString("type"),
-                            row.getObject("id", UUID.class),
-                            row.getString("status"),
-                            row.getString("source"),
-                            row.getString("kind"),
-                            row.getString("reference"),
-                            row.getString("text"),
-                            row.getString("counterparty"),
-                            row.getLong("amount"),
-                            day,
-                            Math.clamp(ChronoUnit.DAYS.between(day, asOf), 0, Integer.MAX_VALUE),
-                            row.getObject("work_order_id", UUID.class)));
-        });
-        return byCurrency;
     }
 
     private static BigInteger sum(ResultSet row, String column) throws SQLException {

@@ -25,7 +25,7 @@ public final class SettlementGauges {
     private final SourceStore sources;
     private final ProofStore proofs;
     private final GaugeAge age;
-    private volatile ProofOfCash latest = new ProofOfCash(null, false, false, 0, List.of(), List.of());
+    private volatile ProofOfCash latest = new ProofOfCash(null, false, false, false, 0, 0, List.of(), List.of());
 
     SettlementGauges(SourceStore sources, ProofStore proofs, MeterRegistry meters) {
         this.sources = sources;

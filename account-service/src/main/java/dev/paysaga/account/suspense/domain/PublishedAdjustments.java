@@ -3,6 +3,7 @@ package dev.paysaga.account.suspense.domain;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.AdjustableAccount;
 import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.ImpossibleTransition;
@@ -32,7 +33,9 @@ public final class PublishedAdjustments {
     /** Whether matching published this event. It needs no restoring: matching decides again once the statement is imported. */
     public static boolean isFromMatching(SpecificRecord published) {
         return switch (published) {
-            case WorkOrderOpened opened -> opened.getKind().equals(AccountWorkOrder.Kind.LINE_SUSPENDED.name());
+            case WorkOrderOpened opened ->
+                opened.getKind().equals(AccountWorkOrder.Kind.LINE_SUSPENDED.name())
+                        || opened.getKind().equals(WorkOrderKind.SETTLED_ELSEWHERE.name());
             case WorkOrderResolved resolved ->
                 resolved.getMerchantId().equals(Account.SYSTEM) && ResolutionAction.of(resolved.getAction()) == null;
             default -> false;

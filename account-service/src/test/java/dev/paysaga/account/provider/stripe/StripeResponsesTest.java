@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -249,6 +250,37 @@ class StripeResponsesTest {
         assertThat(provider.inquire("cs_1").disputes().getFirst().withdrawn()).isPositive();
         assertThat(provider.inquire("cs_1", inFull).disputes().getFirst().withdrawn())
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # in Stripe's balance | status       | balance transactions                           | withdrawn
+            0                     | lost         |                                                | 900
+            0                     | lost         | {"id": "txn_1", "amount": 0, "currency": "eur"} | 900
+            0                     | under_review |                                                | 0
+            1000                  | lost         |                                                | 0
+            """)
+    void a_lost_dispute_counts_although_its_money_was_never_at_stripe_until_it_is_won(
+            long atStripe, String verdict, @Nullable String transactions, long withdrawn) throws ProviderFailure {
+        String session = SESSION.formatted("complete", "succeeded")
+                .replace("\"created\": 1,", "\"created\": 1, \"balance_transaction\": \"txn_0\",");
+        PaymentProvider provider = responding(200, session);
+        String disputes = """
+                {"has_more": false, "data": [{"id": "du_1", "object": "dispute", "amount": 900, "currency": "eur", "status": "%s",
+                  "balance_transactions": [%s]}]}""";
+        OTHER_PATHS.put("/v1/balance_transactions/txn_0", "{\"amount\": " + atStripe + "}");
+        OTHER_PATHS.put("/v1/disputes", disputes.formatted(verdict, transactions == null ? "" : transactions));
+        OTHER_PATHS.put(
+                "/v1/payment_intents/pi_1",
+                JsonMapper.shared().readTree(session).path("payment_intent").toString());
+        Snapshot first = provider.inquire("cs_1");
+
+        assertThat(first.disputes().getFirst().withdrawn()).isEqualTo(withdrawn);
+        assertThat(provider.inquire("cs_1", first).disputes()).isEqualTo(first.disputes());
+        OTHER_PATHS.put("/v1/disputes", disputes.formatted("won", ""));
+        Snapshot.Dispute won = provider.inquire("cs_1", first).disputes().getFirst();
+        assertThat(won.withdrawn()).isZero();
+        assertThat(won.transactions()).containsAll(first.disputes().getFirst().transactions());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.ConversionAccounts;
 import dev.paysaga.account.settlement.domain.CashPosition.OpenItems;
+import dev.paysaga.account.settlement.domain.CashPosition.OwnAccount;
 import dev.paysaga.account.settlement.domain.CashPosition.SourceItems;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,40 @@ class CashPositionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            # suspense | of lines | other suspense now | still failing | still unproven | stated | cleared
+            700        | 700      | false              | 0             | 0              | 700    | true
+            700        | 700      | true               | 0             | 0              | 700    | true
+            700        | 400      | false              | 0             | 0              | 700    | true
+            700        | 400      | true               | 0             | 0              | 700    | false
+            700        | 700      | false              | 1             | 0              | 700    | false
+            700        | 700      | false              | 0             | 5              | 700    | false
+            700        | 700      | false              | 0             | 0              | 701    | false
+            """)
+    void a_date_is_cleared_once_all_that_failed_it_has_settled(
+            long suspense, long ofLines, boolean other, long failing, long unproven, long stated, boolean cleared) {
+        BigInteger none = BigInteger.ZERO;
+        var position = new CashPosition(
+                List.of(
+                        new OwnAccount(BANK.account(), "EUR", BigInteger.valueOf(suspense), Instant.EPOCH),
+                        new OwnAccount("~/SUSPENSE-EUR", "EUR", BigInteger.valueOf(-suspense), Instant.EPOCH)),
+                Map.of());
+        var items = new SourceItems(
+                "main", DAY, stated, none, none, none, BigInteger.TEN, BigInteger.valueOf(unproven), 0, false);
+        var since = new CashPosition.Since(2 - failing, failing, failing, BigInteger.valueOf(ofLines));
+
+        ProofOfCash proof = position.prove(
+                DAY,
+                true,
+                List.of(BANK),
+                Map.of("main", items),
+                Map.of("EUR", new OpenItems(2, 1, 1, 1, since, List.of())),
+                other ? Set.of("EUR") : Set.of());
+
+        assertThat(List.of(proof.proven(), proof.cleared())).containsExactly(false, cleared);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             # stated | pending | missing | overdue | a further account | proven
             500      | 0       | false   | 0       | ~/EXTERNAL-EUR    | true
             501      | 0       | false   | 0       | ~/EXTERNAL-EUR    | false
@@ -65,8 +101,9 @@ class CashPositionTest {
                 null,
                 false,
                 List.of(BANK),
-                Map.of("main", new SourceItems("main", DAY, stated, none, none, none, none, pending, missing)),
-                Map.of("EUR", new OpenItems(1, 0, 0, overdue, List.of())));
+                Map.of("main", new SourceItems("main", DAY, stated, none, none, none, none, none, pending, missing)),
+                Map.of("EUR", new OpenItems(1, 0, 0, overdue, new CashPosition.Since(0, 0, overdue, none), List.of())),
+                Set.of());
 
         assertThat(proof.proven()).isEqualTo(proven);
     }
@@ -113,8 +150,9 @@ class CashPositionTest {
                 null,
                 false,
                 List.of(stripe),
-                Map.of("stripe", new SourceItems("stripe", DAY, 900L, none, none, none, none, 0, false)),
-                Map.of());
+                Map.of("stripe", new SourceItems("stripe", DAY, 900L, none, none, none, none, none, 0, false)),
+                Map.of(),
+                Set.of());
 
         assertThat(proof.proven()).isEqualTo(proven);
         assertThat(proof.currencies())
@@ -136,8 +174,9 @@ class CashPositionTest {
                 null,
                 false,
                 List.of(BANK),
-                Map.of("main", new SourceItems("main", DAY, 0L, none, none, none, none, 0, false)),
-                Map.of());
+                Map.of("main", new SourceItems("main", DAY, 0L, none, none, none, none, none, 0, false)),
+                Map.of(),
+                Set.of());
 
         assertThat(proof.proven()).isFalse();
         assertThat(proof.currencies().getFirst().missingSources())

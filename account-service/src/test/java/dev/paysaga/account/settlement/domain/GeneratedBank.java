@@ -6,26 +6,28 @@ import dev.paysaga.statements.Statement;
 import dev.paysaga.statements.Statement.Format;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** A month of true movements, and the files in which a bank reports them. Few amounts occur, so lines are often equal or cancel out. */
-final class GeneratedBank {
+public final class GeneratedBank {
 
-    static final LocalDate START = LocalDate.of(2025, 3, 1);
+    public static final LocalDate START = LocalDate.of(2025, 3, 1);
 
     private static final long[] AMOUNTS = {2500, 2500, 2500, -2500, -2500, 1000, -1000, 5000, -290, 73_419};
     private static final List<Format> FORMATS =
             List.of(Format.CAMT_052, Format.CAMT_053, Format.MT940, Format.MAPPED_CSV);
 
-    record Movement(int number, LocalDate date, long amount) {}
+    public record Movement(int number, LocalDate date, long amount) {}
 
     /** It reports the movements {@code from} up to, but not including, {@code to}. */
-    record File(Format format, int from, int to, Statement.Page page) {}
+    public record File(Format format, int from, int to, Statement.Page page) {}
 
-    final List<Movement> movements = new ArrayList<>();
-    final List<File> files = new ArrayList<>();
+    public final List<Movement> movements = new ArrayList<>();
+    public final List<File> files = new ArrayList<>();
 
     /** The first movement of each day, and then their number. */
     private final List<Integer> days = new ArrayList<>();
@@ -33,11 +35,21 @@ final class GeneratedBank {
     private final Random random;
 
     GeneratedBank(Random random) {
+        this(
+                random,
+                LongStream.generate(() -> AMOUNTS[random.nextInt(AMOUNTS.length)])
+                        .iterator());
+    }
+
+    /** Takes amounts until they or the month end. */
+    public GeneratedBank(Random random, Iterator<Long> amounts) {
         this.random = random;
-        for (LocalDate day = START; day.getMonth() == START.getMonth(); day = day.plusDays(1 + random.nextInt(12))) {
+        for (LocalDate day = START;
+                day.getMonth() == START.getMonth() && amounts.hasNext();
+                day = day.plusDays(1 + random.nextInt(12))) {
             days.add(movements.size());
-            for (int count = 1 + random.nextInt(9); count > 0; count--) {
-                movements.add(new Movement(movements.size(), day, AMOUNTS[random.nextInt(AMOUNTS.length)]));
+            for (int count = 1 + random.nextInt(9); count > 0 && amounts.hasNext(); count--) {
+                movements.add(new Movement(movements.size(), day, amounts.next()));
             }
         }
         days.add(movements.size());
@@ -49,11 +61,11 @@ final class GeneratedBank {
     }
 
     /** The balance before this movement. */
-    long balance(int number) {
+    public long balance(int number) {
         return movements.subList(0, number).stream().mapToLong(Movement::amount).sum();
     }
 
-    File wholeMonth() {
+    public File wholeMonth() {
         return new File(files.getFirst().format(), 0, movements.size(), Statement.Page.ONLY);
     }
 

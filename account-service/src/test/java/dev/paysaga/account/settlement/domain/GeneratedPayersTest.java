@@ -175,6 +175,7 @@ class GeneratedPayersTest {
                         Line.Kind.OTHER,
                         null,
                         null,
+                        null,
                         text,
                         "",
                         Status.NEW,

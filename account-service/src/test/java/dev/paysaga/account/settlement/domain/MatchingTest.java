@@ -323,6 +323,54 @@ class MatchingTest {
                 });
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OTHER  | financing_paydown | -300 | flx_1 | EXTERNAL>CLEARING 300
+            OTHER  | financing_payout  |  900 | flx_2 | CLEARING>EXTERNAL 900
+            OTHER  | financing         | -300 | flx_3 | SUSPENSE>CLEARING 300
+            OTHER  |                   | -300 | flx_4 | SUSPENSE>CLEARING 300
+            OTHER  | financing_paydown | -300 | ch_1  | SUSPENSE>CLEARING 300
+            CHARGE | financing_payout  |  900 | ch_2  | CLEARING>SUSPENSE 900
+            """)
+    void a_providers_rule_posts_the_lines_of_its_category_unless_they_belong_to_a_payment(
+            Line.Kind kind, @Nullable String category, long gross, String reference, String posted) {
+        MatchDecision decision = decide(
+                STRIPE.withUnrelatedTexts(List.of("Financing paydown", "financing_payout")),
+                List.of(ofStripe("txn_1", kind, category, gross, reference)),
+                expected(Transfer.Kind.CHARGE, STRIPE.account(), 1000, "ch_1", DAY)
+                        .with(new UUID(0, 9), null));
+
+        assertThat(postings(decision)).containsExactly(posted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CHARGE  | CHARGE     |  1000 | EXTERNAL>CLEARING 1000
+            REFUND  | REFUND     |  -300 | CLEARING>EXTERNAL 300
+            DISPUTE | CHARGEBACK | -1000 | CLEARING>EXTERNAL 1000
+            """)
+    void a_line_without_an_amount_moves_its_transfer_out_of_the_providers_balance_whichever_comes_first(
+            Line.Kind kind, Transfer.Kind transferKind, long amount, String posted) {
+        List<StatementLine> line = List.of(ofStripe("txn_1", kind, 0, "id_1"));
+        ExpectedTransfer transfer = expected(transferKind, STRIPE.account(), amount, "id_1", DAY);
+        MatchDecision alone = decide(STRIPE, line);
+        List<StatementLine> closed = List.of(alone.lines().getFirst().line());
+
+        assertThat(alone.bypassed()).isEmpty();
+        assertThat(List.of(decide(STRIPE, line, transfer), decide(STRIPE, closed, transfer)))
+                .allSatisfy(decision -> {
+                    assertThat(postings(decision)).containsExactly(posted);
+                    assertThat(decision.bypassed()).hasSize(1);
+                    assertThat(decision.opened()).isEmpty();
+                    assertThat(decide(
+                                            STRIPE,
+                                            closed,
+                                            decision.expected().getFirst().transfer())
+                                    .transfers())
+                            .isEmpty();
+                });
+    }
+
     private static ExpectedTransfer withdrawal() {
         return new ExpectedTransfer(
                 UUID.randomUUID(),
@@ -384,6 +432,7 @@ class MatchingTest {
                 0,
                 kind,
                 null,
+                null,
                 reference,
                 text,
                 "",
@@ -394,6 +443,11 @@ class MatchingTest {
     }
 
     private static StatementLine ofStripe(String id, Line.Kind kind, long gross, String reference) {
+        return ofStripe(id, kind, null, gross, reference);
+    }
+
+    private static StatementLine ofStripe(
+            String id, Line.Kind kind, @Nullable String category, long gross, String reference) {
         return new StatementLine(
                 UUID.randomUUID(),
                 "stripe",
@@ -401,6 +455,7 @@ class MatchingTest {
                 gross,
                 0,
                 kind,
+                category,
                 id,
                 reference,
                 "",

@@ -218,6 +218,7 @@ public final class WorkOrderActions {
                         "Closes the work order. A new one opens in 24 hours unless a backup succeeds.",
                         Input.NONE));
             case PAYMENT_LOST,
+                    SETTLED_ELSEWHERE,
                     REPAID_TWICE,
                     CHARGED_BACK,
                     DUPLICATE_ORDER,
