@@ -80,7 +80,7 @@
 `)
 @template.setup.step(progress = progress, step = Step.BOOKS, content = @`
 <p>Fees and payouts reach your books through two sources: one for Stripe, and one for the bank account that Stripe pays out to.</p>
-<p class="more">If you accept PayPal, set its settlement preference in Stripe's dashboard to settle on Stripe. Money that stays at PayPal cannot be checked.</p>
+<p class="more">If you activate PayPal in Stripe's dashboard, choose to settle on Stripe. Money that stays at PayPal cannot be checked.</p>
 @for(String currency : progress.currencies())
 !{var source = progress.source(currency);}
 @if(source != null)

@@ -41,7 +41,7 @@ final class BypassWorkOrders {
         StatementLine line = Collections.max(bypassed, Comparator.comparing(StatementLine::date));
         String detail = "Line " + line.id() + " of " + source.name() + ", booked on " + line.date() + ", names "
                 + line.providerRef() + " but has no amount, so that money never reached Stripe's balance."
-                + " In Stripe's settings for the payment method PayPal, change the settlement preference to settle on Stripe."
+                + " Have Stripe's support change PayPal's settlement preference to settle on Stripe; the dashboard's settings for PayPal link to it."
                 + " Until then, such payments count for the merchant, and their cash is outside the ledger."
                 + " Assign PayPal's own lines and payouts to no account.";
         jdbc.sql(UNWARNED_MERCHANT)

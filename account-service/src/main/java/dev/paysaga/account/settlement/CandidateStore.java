@@ -10,6 +10,7 @@ import dev.paysaga.account.settlement.domain.Assignment.Unconfirmed;
 import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.account.suspense.SuspendedLines;
+import dev.paysaga.statements.Line;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,7 +112,7 @@ final class CandidateStore implements SuspendedLines {
 
     /**
      * A card transfer of the account whose money can be this line of another source: one that has bypassed its provider's balance, or that
-     * its provider has yet to state. PayPal pays out sums, so a line that names PayPal needs no equal amount.
+     * its provider has yet to state. PayPal converts and pays out sums, so a line that can be its own needs no equal amount.
      */
     private static final String HELD_ELSEWHERE = """
             with line as (
@@ -121,12 +122,12 @@ final class CandidateStore implements SuspendedLines {
             )
             select transfer_id from (
                 select e.transfer_id from line l, statement_lines z join expected_transfers e using (match_id)
-                where z.gross = 0 and (l.of_paypal or e.amount = l.suspended) and e.source = z.source
+                where z.gross = 0 and (e.amount = l.suspended or z.kind = %s and (l.of_provider or l.of_paypal)) and e.source = z.source
                 union all
                 select e.transfer_id from line l, expected_transfers e
                 where (l.of_provider or l.of_paypal) and e.match_id is null and e.amount = l.suspended and e.source is not null
             ) e where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = e.transfer_id) limit 1
-            """.formatted(text(Source.Type.PROVIDER));
+            """.formatted(text(Source.Type.PROVIDER), text(Line.Kind.CHARGE));
 
     private static final String ASSIGNED = """
             select l.line_id, concat_ws(' | ', d.reference, d.text) as text

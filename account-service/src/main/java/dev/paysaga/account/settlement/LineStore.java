@@ -229,14 +229,19 @@ public final class LineStore {
         wakeWhere("source = ?", source);
     }
 
-    /** Has the waiting lines of all sources matched again, and the lines without an amount that name an open transfer. */
+    /**
+     * Has the waiting lines of all sources matched again. So are lines without an amount that name an open transfer, unless an operator
+     * has posted that to suspense.
+     */
     public void wakeAll() {
         wakeWhere("true");
         jdbc.sql("""
                 update statement_lines l set due_at = imported_at
                 where gross = 0 and provider_ref is not null
-                  and exists (select from expected_transfers e where e.lookup = l.provider_ref and e.match_id is null)
-                """).update();
+                  and exists (select from expected_transfers e where e.lookup = l.provider_ref and e.match_id is null and not exists (
+                      select from expected_transfers o
+                      where o.account_key = e.account_key and o.match_id is null and o.kind = %s and o.amount = -e.amount))
+                """.formatted(text(Transfer.Kind.ADJUSTMENT))).update();
     }
 
     /** Has the payouts of a provider matched again that were posted while it had no bank source. */

@@ -138,8 +138,8 @@ class MonthEndIT extends SettlementTestBase {
         assertThat(journal("2025-03-01", "2025-03-21")).isEqualTo(journal);
         assertThat(asOfItsDate(proof(20))).isEqualTo(asOfItsDate(proof));
         assertThat(List.of(proof, proof(20)))
-                .map(each -> values(each, "proven", "cleared", "undecidedLines"))
-                .containsExactly("false false 4", "false true 0");
+                .map(each -> values(each, "unmatchedLines", "undecidedLines"))
+                .containsExactly("4 4", "4 0");
         assertThat(settled(proof(20))).hasSize(6).allMatch(item -> item.endsWith("true"));
         assertThat(open(20))
                 .containsExactlyInAnyOrder(

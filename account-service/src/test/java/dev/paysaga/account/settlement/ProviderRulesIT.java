@@ -76,8 +76,8 @@ class ProviderRulesIT extends SettlementTestBase {
         post(OPS, "/v1/work-orders/" + warnings().getFirst() + "/resolution", "{'action': 'WRITE_OFF'}")
                 .expectStatus()
                 .isOk();
-        card("REFUND", "re_1", -500, 6);
-        imported(provider, "", report("t3 06 0 0 refund re_1"));
+        card("CHARGE", "py_late", 500, 6);
+        imported(provider, "", report("t3 06 0 0 charge py_late"));
         matching.run();
         assertThat(warnings()).isEmpty();
 

@@ -137,7 +137,7 @@ public record WorkOrderText(
             case SETTLED_ELSEWHERE ->
                 new WorkOrderText(
                         "Stripe reports payments whose money stays at PayPal, so the proof of cash cannot check that money.",
-                        "In Stripe's dashboard, open the payment method PayPal and change its settlement preference to settle on Stripe."
+                        "In Stripe's dashboard, open the settings of the payment method PayPal, and ask Stripe's support there to change the settlement preference to Stripe."
                                 + " Then choose “Accept as is”. These payments already count for the merchant, so do not assign PayPal's money again.",
                         ACCEPT);
             case DIFFERENCE_SUSPENDED ->

@@ -149,17 +149,19 @@ final class StripeInquiry {
             boolean later =
                     earlier != null && (earlier.status() == Status.CAPTURED || earlier.status() == Status.PROCESSING);
             boolean undisputed = !later && charge != null && Boolean.FALSE.equals(charge.getDisputed());
+            long captured = amount(intent.getAmountReceived(), intent.getCurrency());
+            List<Snapshot.Refund> refunds = refunds(intent, present(charge, "latest_charge"));
             return new Snapshot(
                     status,
                     currency,
                     total,
-                    amount(intent.getAmountReceived(), intent.getCurrency()),
+                    captured,
                     null,
                     false,
                     null,
                     references,
-                    refunds(intent, present(charge, "latest_charge")),
-                    undisputed ? List.of() : disputes(intent),
+                    refunds,
+                    undisputed ? List.of() : disputes(intent, refunds),
                     review,
                     payer);
         }
@@ -308,7 +310,13 @@ final class StripeInquiry {
                                 .getReportingCategory());
     }
 
-    private List<Snapshot.Dispute> disputes(PaymentIntent intent) throws StripeException, ProviderFailure {
+    private List<Snapshot.Dispute> disputes(PaymentIntent intent, List<Snapshot.Refund> refunds)
+            throws StripeException, ProviderFailure {
+        long unrefunded = amount(intent.getAmountReceived(), intent.getCurrency())
+                - refunds.stream()
+                        .filter(refund -> refund.status() == RefundStatus.SUCCEEDED)
+                        .mapToLong(Snapshot.Refund::amount)
+                        .sum();
         Pages<Dispute> pages = after -> stripe.v1()
                 .disputes()
                 .list(DisputeListParams.builder()
@@ -332,19 +340,19 @@ final class StripeInquiry {
                     status,
                     !DECIDED.contains(status),
                     dueBy,
-                    transactions(dispute, amount, intent)));
+                    transactions(dispute, amount, unrefunded, intent)));
         }
         return disputes;
     }
 
     /** If a payment's money stays at PayPal, no balance transaction shows what a dispute takes. The dispute itself stands for one. */
-    private List<Snapshot.BalanceTransaction> transactions(Dispute dispute, long amount, PaymentIntent intent)
+    private List<Snapshot.BalanceTransaction> transactions(
+            Dispute dispute, long amount, long unrefunded, PaymentIntent intent)
             throws StripeException, ProviderFailure {
-        var taken = new Snapshot.BalanceTransaction(dispute.getId(), -amount);
         if (earlier != null
                 && earlier.disputes().stream()
                                 .flatMap(old -> old.transactions().stream())
-                                .filter(old -> old.id().equals(taken.id()))
+                                .filter(old -> old.id().equals(dispute.getId()))
                                 .findAny()
                                 .orElse(null)
                         instanceof Snapshot.BalanceTransaction posted) {
@@ -354,8 +362,9 @@ final class StripeInquiry {
         }
         List<Snapshot.BalanceTransaction> stated =
                 new StripeDisputeAmounts(dispute, amount, currency, earlier).transactions();
-        return stated.isEmpty() && "lost".equals(dispute.getStatus()) && bypassesBalance(intent)
-                ? List.of(taken)
+        long taken = Math.min(amount, unrefunded);
+        return stated.isEmpty() && "lost".equals(dispute.getStatus()) && taken > 0 && bypassesBalance(intent)
+                ? List.of(new Snapshot.BalanceTransaction(dispute.getId(), -taken))
                 : stated;
     }
 

@@ -181,12 +181,16 @@ final class Bookings {
                 line.id(),
                 "elsewhere " + transfer.id(),
                 transfer.account(),
-                Account.external(transfer.currency()),
+                transfer.currency().equals(source.currency())
+                        ? Account.external(source.currency())
+                        : source.conversionAccount(transfer.currency()),
                 -transfer.amount(),
                 transfer.currency()));
         close(line, line.id());
         put(transfer.with(line.id(), null));
-        bypassed.add(line);
+        if (line.kind() == Line.Kind.CHARGE) {
+            bypassed.add(line);
+        }
     }
 
     /** Marks a line as matched, and posts it as the result of a conversion. */

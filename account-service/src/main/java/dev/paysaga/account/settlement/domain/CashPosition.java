@@ -41,7 +41,7 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
     /**
      * How a source's lines and transfers stand relative to its latest stated balance. See {@link SourceProof}.
      *
-     * @param stillUnproven the unproven payouts that still have no bank source
+     * @param stillUnproven the unproven payouts that no bank has confirmed since
      */
     public record SourceItems(
             String source,
@@ -71,7 +71,7 @@ public record CashPosition(List<OwnAccount> own, Map<String, String> merchants) 
 
     /**
      * @param open by currency
-     * @param otherSuspense the currencies that now have money in suspense which is no line's
+     * @param otherSuspense the currencies that still have money in suspense from the date, which is no line's
      */
     public ProofOfCash prove(
             @Nullable LocalDate date,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expected new payouts, and expected transfers whose match has changed
  * @param settled the work orders of suspended lines that are now matched
- * @param bypassed the lines whose transfer's money is not in the provider's balance
+ * @param bypassed the lines of charges whose money is not in the provider's balance
  */
 public record MatchDecision(
         List<LineChange> lines,

@@ -64,6 +64,7 @@ public final class BookingDates {
                            when l.posted_at is null then null
                            when l.posted_at = l.seen_at
                              or s.provider_account_id is not null and l.work_order_id is null and l.match_id is not null
+                                and (select bool_or(e.matched_at > l.posted_at) from expected_transfers e where e.match_id = l.match_id) is not true
                                 and (select true from manual_matches m where m.match_id = l.match_id) is null
                            then greatest(l.day, (select max(day) from expected e where e.match_id = l.match_id and e.matched_at = l.posted_at), (
                                 select max(case o.posted_at when l.posted_at then o.booking_date else (l.posted_at at time zone s.tz)::date end)

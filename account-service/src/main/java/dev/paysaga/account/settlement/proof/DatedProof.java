@@ -101,8 +101,9 @@ final class DatedProof {
             left join (
                 select source, sum(case when is_posted or kind = {reserve} then 0 else gross end - case when seen_at is null then fee else 0 end) as not_posted,
                        -sum(gross) filter (where kind = {reserve}) as reserves, -sum(gross) filter (where is_unproven and is_posted) as unproven,
-                       -sum(gross) filter (where is_unproven and is_posted and match_id is null) as still_unproven
-                from open_lines group by 1
+                       -sum(gross) filter (where is_unproven and is_posted and (match_id is null or (
+                           select bool_or(e.match_id is null) from expected_transfers e where e.lookup = o.provider_ref and e.source = o.source))) as still_unproven
+                from open_lines o group by 1
             ) l on l.source = s.name
             left join (select account_key, sum(amount) as amount from open_transfers group by 1) t on t.account_key = s.account_key
             """.replace(

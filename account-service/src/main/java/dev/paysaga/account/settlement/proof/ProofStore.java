@@ -44,10 +44,10 @@ final class ProofStore {
                     SettlementStatement.OPEN_TRANSFERS,
                     "false");
 
-    /** The currencies that have money in suspense which is no stored line's. */
+    /** The currencies that still have money in suspense from the date or before, which is no stored line's. */
     private static final String OTHER_SUSPENSE = """
             select distinct currency from work_orders w
-            where status = 'OPEN' and kind in (%s, %s, %s, %s)
+            where status = 'OPEN' and kind in (%s, %s, %s, %s) and (opened_at at time zone :zone)::date <= :last::date
               and not exists (select from statement_lines l where l.line_id = w.aggregate_id and l.work_order_id = w.id)
             """.formatted(
                     text(WorkOrderKind.CAPTURE_SUSPENDED),
@@ -117,6 +117,7 @@ final class ProofStore {
                         sourceItems(jdbc.sql(DatedProof.SOURCES).params(parameters)),
                         OpenItemQuery.read(jdbc.sql(DatedProof.OPEN_ITEMS).params(parameters), date),
                         jdbc.sql(OTHER_SUSPENSE)
+                                .params(parameters)
                                 .query((row, number) -> row.getString(1))
                                 .set());
     }

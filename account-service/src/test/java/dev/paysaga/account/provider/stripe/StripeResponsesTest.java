@@ -252,6 +252,21 @@ class StripeResponsesTest {
                 .isZero();
     }
 
+    @Test
+    void a_lost_dispute_without_a_withdrawal_takes_no_more_than_refunds_have_left() throws ProviderFailure {
+        PaymentProvider provider = responding(
+                200,
+                SESSION.formatted("complete", "succeeded")
+                        .replace("canceled", "succeeded")
+                        .replace("\"created\": 1,", "\"created\": 1, \"balance_transaction\": \"txn_0\","));
+        OTHER_PATHS.put("/v1/balance_transactions/txn_0", "{\"amount\": 0}");
+        OTHER_PATHS.put("/v1/disputes", """
+                {"has_more": false, "data": [{"id": "du_1", "object": "dispute", "amount": 1000, "currency": "eur", "status": "lost",
+                  "balance_transactions": []}]}""");
+
+        assertThat(provider.inquire("cs_1").disputes().getFirst().withdrawn()).isEqualTo(700);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # in Stripe's balance | status       | balance transactions                           | withdrawn

@@ -360,7 +360,7 @@ class MatchingTest {
         assertThat(List.of(decide(STRIPE, line, transfer), decide(STRIPE, closed, transfer)))
                 .allSatisfy(decision -> {
                     assertThat(postings(decision)).containsExactly(posted);
-                    assertThat(decision.bypassed()).hasSize(1);
+                    assertThat(decision.bypassed()).hasSize(kind == Line.Kind.CHARGE ? 1 : 0);
                     assertThat(decision.opened()).isEmpty();
                     assertThat(decide(
                                             STRIPE,
