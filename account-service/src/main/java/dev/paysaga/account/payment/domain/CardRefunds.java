@@ -97,16 +97,29 @@ final class CardRefunds {
             if (call.kind() == CardCall.Kind.REFUND
                     && call.state() == CardCall.State.REFUSED
                     && snapshot.refunds().stream().noneMatch(shown -> call.id().equals(shown.callId()))) {
-                fail(call.number(), Objects.requireNonNull(call.refusal()), change);
+                String reason = Objects.requireNonNull(call.refusal());
+                boolean redundant =
+                        REDUNDANT.contains(reason) || RefundLimits.isOvertaken(call, unseen(snapshot, change), change);
+                fail(call.number(), reason, redundant, change);
             }
         }
+    }
+
+    /** The amount of the refunds from outside that this snapshot is the first to show. */
+    private static long unseen(Snapshot snapshot, CardChange change) {
+        return snapshot.refunds().stream()
+                .filter(shown -> shown.status() != Snapshot.RefundStatus.FAILED
+                        && change.refundOf(shown) == null
+                        && requestedAs(shown, change.before()).isEmpty())
+                .mapToLong(Snapshot.Refund::amount)
+                .sum();
     }
 
     /** Failures come first. The order then never counts more than was captured, and a new refund counts as their replacement. */
     static void apply(Snapshot snapshot, CardChange change) {
         for (Snapshot.Refund shown : snapshot.refunds()) {
             if (shown.status() == Snapshot.RefundStatus.FAILED) {
-                fail(assign(shown, change), Reasons.PROVIDER_REFUSED, change);
+                fail(assign(shown, change), Reasons.PROVIDER_REFUSED, false, change);
             }
         }
         snapshot.refunds().forEach(shown -> assign(shown, change));
@@ -186,7 +199,7 @@ final class CardRefunds {
                 && requested != null
                 && requested.status() == PENDING
                 && !change.isShown(requested.refundNo())) {
-            fail(requested.refundNo(), Reasons.PROVIDER_REFUSED, change); // a lost refund has used up its key
+            fail(requested.refundNo(), Reasons.PROVIDER_REFUSED, false, change); // a lost refund has used up its key
         } else if (own != null) {
             closeCall(own, true, change);
         }
@@ -214,12 +227,13 @@ final class CardRefunds {
                 .findFirst();
     }
 
-    private static void fail(String refundNo, String reason, CardChange change) {
+    /** @param redundant whether it would have repeated another refund, so that nothing stays owed */
+    private static void fail(String refundNo, String reason, boolean redundant, CardChange change) {
         PaymentRefund refund = Objects.requireNonNull(change.refund(refundNo));
         if (refund.status() == FAILED) {
             return;
         }
-        if (!REDUNDANT.contains(reason)) {
+        if (!redundant) {
             Debts.keepPromise(refund, change);
         }
         PaymentRefund failed = markFailed(refund, reason, change);

@@ -21,11 +21,7 @@ final class RefundLimits {
             return call;
         }
         PaymentBalance balance = change.balance();
-        List<CardCall> later = change.card().calls().stream()
-                .dropWhile(other -> !other.id().equals(call.id()))
-                .skip(1)
-                .filter(other -> other.kind() == Kind.REFUND)
-                .toList();
+        List<CardCall> later = later(call, change);
         long others = balance.returning() - call.amount() - unsent(later, change);
         long room = balance.taken() - others - UnwantedCards.suspended(change);
         if (call.state() == State.PLANNED && call.number().equals(UnwantedCards.CANCEL) && room > 0) {
@@ -44,6 +40,26 @@ final class RefundLimits {
                 ? call.answered(
                         State.REFUSED, false, reason(balance, known || others == balance.chargedBack()), call.trace())
                 : call.stopped();
+    }
+
+    /**
+     * Whether a refund that was refused or given up has met another that its caller did not know of. Paying it could then repay twice.
+     *
+     * @param unseen the refunds at the provider that the balance does not have yet
+     */
+    static boolean isOvertaken(CardCall refused, long unseen, CardChange change) {
+        Long limit = change.card().promises().limits().get(refused.number());
+        List<CardCall> later = later(refused, change);
+        long others = change.balance().returning() + unseen - unsent(later, change) - sent(later, change);
+        return limit != null && others - change.balance().chargedBack() + refused.amount() > limit;
+    }
+
+    private static List<CardCall> later(CardCall call, CardChange change) {
+        return change.card().calls().stream()
+                .dropWhile(other -> !other.id().equals(call.id()))
+                .skip(1)
+                .filter(other -> other.kind() == Kind.REFUND)
+                .toList();
     }
 
     /** A program retries a failed refund without knowing that staff have paid it. */
