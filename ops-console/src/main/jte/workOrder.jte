@@ -22,7 +22,7 @@
 @if(page.number() != null)<div><dt>Order</dt><dd>@if(order.kind().equals("PAYMENT_LOST"))${page.number()}@else<a href="${frame.root()}/orders/${String.valueOf(order.about())}">${page.number()}</a>@endif</dd></div>@endif
 @if(order.stake() != null)<div><dt>Amount</dt><dd>${order.stake()}</dd></div>@endif
 <div><dt>Status</dt><dd><span class="state ${order.isOpen() ? "warn" : "good"}">${Text.words(order.status())}</span></dd></div>
-@if(order.merchantId() != null)<div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>@endif
+@if(order.merchantId() != null && !aboutLine)<div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>@endif
 <div><dt>Opened</dt><dd>@template.part.time(at = order.openedAt())</dd></div>
 @if(!order.isOpen())
 <div><dt>Resolution</dt><dd>${Text.words(order.action())} by ${order.actor()}, @template.part.time(at = order.resolvedAt())</dd></div>
@@ -73,7 +73,7 @@
 <p><label>Excess amount <input name="amount" required autocomplete="off" value="${form.amount()}"></label> <span class="more">Negative for a shortfall.</span></p>
 @endif
 @if(option.input() == Input.ACCOUNT)
-<p><label>Account <input name="account" placeholder="merchant/account" value="${form.account()}"></label> <span class="more">Leave empty to record an external payment.</span></p>
+<p><label>Account <input name="account" placeholder="merchant/account" value="${form.account()}"></label> <span class="more">${aboutLine ? "Leave empty if the money is unrelated business, or already counted." : "Leave empty to record an external payment."}</span></p>
 @endif
 <p><label>Note <input name="note" maxlength="1000" value="${form.note()}"></label></p>
 @if(option.input().confirmsAmount() && money != null)

@@ -90,7 +90,7 @@
 <td data-label="Open items">@if(sums.openCount() == 0)None@else<a href="${frame.root()}${page.openItemsAddress()}">${sums.openCount()} open</a>@endif
 @if(sums.suspendedCount() > 0 && !page.passes()) <span class="state warn">${sums.suspendedCount()} in suspense</span>@endif
 @if(sums.overdueCount() > 0 && !page.passes()) <span class="state bad">${sums.overdueCount()} overdue</span>@endif
-@if(sums.settledCount() > 0) <span class="state good">${sums.settledCount()} settled since</span>@endif</td>
+@if(sums.settledCount() > 0) <span class="state good">${sums.settledCount()} of them settled since</span>@endif</td>
 </tr>
 @endfor
 </tbody>

@@ -167,6 +167,18 @@ final class CandidateStore implements SuspendedLines {
                 .toList();
     }
 
+    List<Candidate> matched(UUID lineId) {
+        return jdbc.sql("""
+                select e.transfer_id, e.kind, e.reference, e.amount, e.expected_on as date,
+                       case e.account_key when t.debit_account then t.credit_account else t.debit_account end as account
+                from statement_lines l join expected_transfers e using (match_id) join transfers t using (transfer_id)
+                where l.line_id = ? order by e.expected_on, e.transfer_id limit ?
+                """)
+                .params(lineId, MAX_CANDIDATES)
+                .query(new SimplePropertyRowMapper<>(Candidate.class))
+                .list();
+    }
+
     private Assignment suspended(UUID lineId) {
         return jdbc.sql("""
                 select concat_ws(' | ', l.provider_ref, d.reference, d.text), l.suspended
@@ -206,7 +218,7 @@ final class CandidateStore implements SuspendedLines {
                         .query(UUID.class)
                         .optional()
                         .map(transfer -> "card payments whose money Stripe does not hold, such as transfer " + transfer
-                                + ", are already posted there. If this is their money, name no account."
+                                + ", are already posted there. If this is their money, assign it again and leave the account empty."
                                 + " Otherwise record it as a deposit or withdrawal, and match the two."))
                 .or(() -> sql(PROVIDER_UNASKED, lineId, account)
                                 .query(Boolean.class)

@@ -38,7 +38,8 @@ class MatchApi {
         this.ops = ops;
     }
 
-    record Candidates(List<CandidateStore.Candidate> transfers) {}
+    /** @param matched those that the line already confirms */
+    record Candidates(List<CandidateStore.Candidate> transfers, List<CandidateStore.Candidate> matched) {}
 
     record NewMatch(
             @Nullable List<@Nullable UUID> lines,
@@ -83,11 +84,12 @@ class MatchApi {
 
     @GetMapping("/v1/statement-lines/{lineId}/candidates")
     @PreAuthorize(Scopes.OPS_READ)
-    @ApiOperation("Lists up to 20 open transfers that an unmatched line names or has the amount of")
+    @ApiOperation(
+            "Lists up to 20 open transfers that a line names or has the amount of, and those that it is matched with")
     Candidates candidates(@PathVariable UUID lineId) {
         if (lines.view(lineId).isEmpty()) {
             throw Problem.notFound("Statement line " + lineId);
         }
-        return new Candidates(candidates.of(lineId));
+        return new Candidates(candidates.of(lineId), candidates.matched(lineId));
     }
 }

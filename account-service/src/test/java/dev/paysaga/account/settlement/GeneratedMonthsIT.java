@@ -114,6 +114,16 @@ class GeneratedMonthsIT extends SettlementTestBase {
         String match = "{'lines': ['%s'], 'transfers': ['%s'], 'note': 'equal'}"
                 .formatted(lines(bank, "SUSPENDED").getFirst().path("lineId").asString(), deposit);
         post(OPS, "/v1/matches", match).expectStatus().isCreated();
+        assertThat(json(get(
+                                OPS,
+                                "/v1/statement-lines/"
+                                        + lines(bank, "")
+                                                .getFirst()
+                                                .path("lineId")
+                                                .asString() + "/candidates"))
+                        .path("matched"))
+                .map(transfer -> values(transfer, "reference", "account"))
+                .contains("NO-2 " + merchant + "/shop");
         imported(bank, "", mt940(0, 11, closing, strangers, "11 2500 NO-2"));
         matching.run();
 

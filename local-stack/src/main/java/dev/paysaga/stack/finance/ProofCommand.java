@@ -1,6 +1,7 @@
 package dev.paysaga.stack.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.stack.processes.Layout;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +39,10 @@ public final class ProofCommand extends LedgerCommand {
         // Release 0.3.0 reports neither, and so fails.
         boolean closed = ProofText.undecided(proof) == 0
                 && (date == null || proof.path("dateFinal").asBoolean());
+        if (strict && !json && ProofText.undecided(proof) > 0) {
+            out.println("--strict fails until the unmatched lines are matched or decided. See: "
+                    + Layout.command("open-items list"));
+        }
         return ProofText.isCleared(proof) && (closed || !strict) ? 0 : 1;
     }
 }

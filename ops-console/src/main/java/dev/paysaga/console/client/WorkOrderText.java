@@ -129,9 +129,7 @@ public record WorkOrderText(
                 new WorkOrderText(
                         "A bank or provider statement has " + amount
                                 + " that no recorded payment explains. It is set aside until you decide.",
-                        "If a transfer is suggested below, match the line with it. If the line is already matched, this is the amount by which it was"
-                                + " short or too high: assign it to that payer's account, or to the bank's fees."
-                                + " Otherwise find out whose money it is, and choose “Assign the money”.",
+                        "If a transfer is suggested below, match the line with it. Otherwise find out whose money it is, and choose “Assign the money”.",
                         null,
                         true);
             case SETTLED_ELSEWHERE ->

@@ -9,5 +9,7 @@ import org.jspecify.annotations.Nullable;
 public record CandidateItem(
         UUID transferId, String kind, @Nullable String reference, long amount, LocalDate date, String account) {
 
-    public record Page(List<CandidateItem> transfers) {}
+    /** @param matched null from release 0.4.0 */
+    public record Page(
+            List<CandidateItem> transfers, @Nullable List<CandidateItem> matched) {}
 }

@@ -129,7 +129,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             @Nullable String problem) {
 
         public WorkOrderText text() {
-            WorkOrderText text = WorkOrderText.of(order, number);
+            WorkOrderText text = line.difference(order).orElseGet(() -> WorkOrderText.of(order, number));
             boolean repaid = order.kind().equals("CAPTURE_SUSPENDED") && options.size() == 1;
             return repaid ? text.afterRepayment() : text;
         }

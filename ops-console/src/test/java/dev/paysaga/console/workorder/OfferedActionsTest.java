@@ -134,7 +134,7 @@ class OfferedActionsTest {
                 "T-1",
                 WorkOrderActions.of(kind, null),
                 null,
-                new SuspendedLine(false, List.of()),
+                new SuspendedLine(false, List.of(), List.of()),
                 new ActionFlow.History(List.of(), null),
                 List.of(),
                 null,

@@ -110,7 +110,7 @@ final class Bookings {
             suspend(
                     current(line),
                     excess,
-                    "is over " + source.format(line.gross()) + ", but transfer " + transfer.id() + " is over "
+                    "is for " + source.format(line.gross()) + ", but transfer " + transfer.id() + " is for "
                             + source.format(transfer.amount()) + ". The difference");
         }
     }
@@ -148,10 +148,10 @@ final class Bookings {
             suspend(
                     current(line),
                     difference,
-                    "is over " + source.format(line.gross()) + ", and was matched with "
+                    "is for " + source.format(line.gross()) + ", and was matched with "
                             + named.getFirst().reference()
                             + (named.size() == 1 ? "" : " and " + (named.size() - 1) + " more")
-                            + " over " + source.format(sum(named))
+                            + " for " + source.format(sum(named))
                             + ". The difference");
         }
     }

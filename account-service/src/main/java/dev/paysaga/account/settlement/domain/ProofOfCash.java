@@ -88,7 +88,7 @@ public record ProofOfCash(
      * @param type LINE or TRANSFER
      * @param status OPEN, SUSPENDED or OVERDUE
      * @param source null for a deposit or an outside payment, which several sources can confirm
-     * @param text of a bank's line, until it is erased
+     * @param text of a bank's line, until it is erased; the category of a provider's line whose kind is OTHER
      * @param settledSince whether it has been matched or decided since the proof's date
      * @param awaitsProvider whether it is the line of a debit or refund that the provider has yet to decide
      */

@@ -54,7 +54,8 @@ final class OpenItemQuery {
                            expected_on, null, %s, false
                     from (%s) t
                 )
-                select i.*, nullif(concat_ws(' · ', nullif(d.reference, d.text), d.text), '') as text, d.counterparty from (
+                select i.*, nullif(concat_ws(' · ', (select category from statement_lines where line_id = i.id and kind = %s),
+                                             nullif(d.reference, d.text), d.text), '') as text, d.counterparty from (
                     select *, row_number() over (same order by settled, status = 'OPEN', type, awaits_provider, day, id) as position,
                            count(*) over same as open,
                            count(*) filter (where type = 'LINE') over same as lines,
@@ -67,7 +68,14 @@ final class OpenItemQuery {
                     from items window same as (partition by currency)) i
                 left join lateral (select * from line_details where line_id = i.id limit 1) d on true
                 where position <= 200 order by currency, position
-                """.formatted(text(Status.MATCHED), text(Status.RESOLVED), AWAITS_PROVIDER, lines, settled, transfers);
+                """.formatted(
+                        text(Status.MATCHED),
+                        text(Status.RESOLVED),
+                        AWAITS_PROVIDER,
+                        lines,
+                        settled,
+                        transfers,
+                        text(Line.Kind.OTHER));
     }
 
     /** @return by currency */
