@@ -137,7 +137,8 @@ public record WorkOrderText(
                         "Stripe reports payments whose money stays at PayPal, so the proof of cash cannot check that money.",
                         "In Stripe's dashboard, open the settings of the payment method PayPal, and ask Stripe's support there to change the settlement preference to Stripe."
                                 + " Then choose “Accept as is”. These payments already count for the merchant, so do not assign PayPal's money again.",
-                        ACCEPT);
+                        ACCEPT,
+                        true);
             case DIFFERENCE_SUSPENDED ->
                 new WorkOrderText(
                         "An operator has set aside a difference of " + amount + " until its cause is known.",
