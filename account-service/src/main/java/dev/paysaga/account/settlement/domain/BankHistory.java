@@ -145,7 +145,8 @@ public final class BankHistory {
             if (lines.isEmpty()
                     && (seen
                             || balances.contains(balance)
-                            || balance.interim() && closedDays.contains(closing.date()))) {
+                            || balance.interim() && closedDays.contains(closing.date())
+                            || repeatsPage(statement, closing))) {
                 return nothing;
             }
             backdated += closing.date().isBefore(latest) ? Overlap.sum(lines) : 0;
@@ -166,6 +167,14 @@ public final class BankHistory {
                 "The statement of " + closing.date()
                         + " covers only a part of that day. Its lines have the amounts of stored ones,"
                         + " and neither the texts nor the balances tell whether they are the same. Import a statement of the whole day instead.");
+    }
+
+    /** A report that ends where another format's page did must not close the day: more reports can follow. */
+    private boolean repeatsPage(SourceStatement statement, StatedBalance closing) {
+        return statement.isReport()
+                && !statement.lines().isEmpty()
+                && closings.contains(new Closing(closing.date(), closing.amount()))
+                && !stored.mayEndIn(closing.date(), Statement.Format.CAMT_052.name());
     }
 
     private Overlap overlap(SourceStatement statement, StatedBalance closing) {

@@ -52,12 +52,12 @@ final class DayOrder {
             return first().page().follows() && !pages.getLast().page().continues();
         }
 
-        /** 0 for the next page, 1 for the next statement, otherwise 2. */
+        /** 0 for the next page, 1 for the next statement, 2 for a later page that opens with the same balance, otherwise 3. */
         int distance(@Nullable Statement previous) {
-            if (previous == null || first().page().follows()) {
-                return previous != null && first().follows(previous) ? 0 : 2;
+            if (previous == null || !Objects.equals(opening(), previous.closing())) {
+                return 3;
             }
-            return Objects.equals(opening(), previous.closing()) ? 1 : 2;
+            return !first().page().follows() ? 1 : first().follows(previous) ? 0 : 2;
         }
 
         /** Empty without an opening balance. */

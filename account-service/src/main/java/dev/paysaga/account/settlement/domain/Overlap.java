@@ -251,8 +251,15 @@ final class Overlap {
     /** Whether the stored entries have its known lines where its opening balance puts them. */
     private boolean isInPlace(Reading reading) {
         List<Line> repeated = reading.known().get();
-        return opening == known.beforeFirstDay()
-                || reading.closes() && known.entries().endWith(repeated)
+        if (opening == known.beforeFirstDay()) {
+            return true;
+        }
+        // Equal amounts alone do not show that a new line belongs before a known one.
+        if (count(line -> line.likeness() == Likeness.SAME) == repeated.size()
+                && !repeated.equals(statement.lines().subList(0, repeated.size()))) {
+            return reading.closes() && known.entries().endWithTexts(repeated);
+        }
+        return reading.closes() && known.entries().endWith(repeated)
                 || known.entries().containRun(closing.date(), opening - known.beforeLastDay(), repeated);
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -100,13 +101,21 @@ final class StoredEntries {
 
     /** Whether these lines have the amounts of the last entries of their days, in any order. */
     boolean endWith(List<Line> lines) {
+        return endAlike(lines, Line::amount, Entry::amount);
+    }
+
+    /** As {@link #endWith}, for their texts. */
+    boolean endWithTexts(List<Line> lines) {
+        return endAlike(lines, line -> (long) NewEntry.textHash(line), entry -> (long) entry.textHash());
+    }
+
+    private boolean endAlike(List<Line> lines, Function<Line, Long> ofLine, Function<Entry, Long> ofEntry) {
         Map<LocalDate, List<Long>> byDay = lines.stream()
-                .collect(Collectors.groupingBy(
-                        SourceStatement::date, Collectors.mapping(Line::amount, Collectors.toList())));
+                .collect(Collectors.groupingBy(SourceStatement::date, Collectors.mapping(ofLine, Collectors.toList())));
         return byDay.entrySet().stream()
                 .allMatch(day -> of(day.getKey()).reversed().stream()
                         .limit(day.getValue().size())
-                        .map(Entry::amount)
+                        .map(ofEntry)
                         .sorted()
                         .toList()
                         .equals(day.getValue().stream().sorted().toList()));

@@ -82,8 +82,10 @@ class GeneratedBankTest {
         });
     }
 
+    /** The further seeds have rare orders of equal lines. */
     private static void eachMonth(Consumer<Month> check) {
-        for (int seed = 0; seed < MONTHS; seed++) {
+        for (int seed : IntStream.concat(IntStream.range(0, MONTHS), IntStream.of(2597, 5536, 5998))
+                .toArray()) {
             var month = new Month(new Random(seed));
             try {
                 check.accept(month);
