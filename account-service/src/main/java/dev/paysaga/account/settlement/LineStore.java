@@ -180,7 +180,7 @@ public final class LineStore {
                 .list();
     }
 
-    /** Has the waiting lines matched again that name one of these deposits or withdrawals, whatever their amounts. */
+    /** Schedules matching for waiting lines that contain one of these deposit or withdrawal numbers. Ignores amounts. */
     void wakeNaming(List<ExpectedTransfer> transfers, Supplier<List<Source>> sources) {
         Set<String> numbers = transfers.stream()
                 .filter(transfer -> transfer.kind().isNumbered())

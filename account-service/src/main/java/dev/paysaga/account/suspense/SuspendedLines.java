@@ -13,7 +13,7 @@ public interface SuspendedLines {
     void resolve(UUID lineId);
 
     /**
-     * Whether an operator has paid out a line that names this deposit or withdrawal to the account, whatever its amount.
+     * Returns true if an operator assigned a line with this deposit or withdrawal number to the account. Ignores amounts.
      *
      * @param gain positive for a deposit, negative for a withdrawal
      */

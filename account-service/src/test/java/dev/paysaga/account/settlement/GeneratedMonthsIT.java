@@ -205,7 +205,7 @@ class GeneratedMonthsIT extends SettlementTestBase {
         }
     }
 
-    /** Matches a suspended line with any suggested transfer, or assigns it to its payer, to fees or to nobody. */
+    /** Picks a random suspended line, and either matches it with a candidate or assigns it to a wallet, fees or no account. */
     private void operatorActs() {
         List<JsonNode> suspended = lines(bank, "SUSPENDED");
         if (suspended.isEmpty()) {
