@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -90,11 +91,30 @@ final class EmbeddedPostgresServer implements PostgresServer.Process {
     @Override
     public void kill() {
         ProcessHandle postmaster = postmaster();
+        suspend(postmaster);
         List<ProcessHandle> all = postmaster.descendants().toList();
         postmaster.destroyForcibly();
         all.forEach(ProcessHandle::destroyForcibly);
         postmaster.onExit().join();
         all.forEach(process -> process.onExit().join());
+    }
+
+    /**
+     * Keeps the postmaster from starting a backend that the kill would miss. Such a backend can keep the shared memory attached, and
+     * PostgreSQL then refuses to start in a data directory with the same inode.
+     */
+    private static void suspend(ProcessHandle postmaster) {
+        if (!postmaster.supportsNormalTermination()) {
+            return; // Windows has no signals.
+        }
+        try {
+            new ProcessBuilder("sh", "-c", "kill -STOP " + postmaster.pid())
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
@@ -147,9 +167,8 @@ final class EmbeddedPostgresServer implements PostgresServer.Process {
     }
 
     private EmbeddedPostgres boot() {
-        var log = ProcessBuilder.Redirect.appendTo(dataDirectory
-                .resolveSibling(dataDirectory.getFileName() + ".log")
-                .toFile());
+        Path logFile = dataDirectory.resolveSibling(dataDirectory.getFileName() + ".log");
+        var log = ProcessBuilder.Redirect.appendTo(logFile.toFile());
         var builder = EmbeddedPostgres.builder()
                 .setDataDirectory(dataDirectory)
                 .setCleanDataDirectory(false)
@@ -163,7 +182,16 @@ final class EmbeddedPostgresServer implements PostgresServer.Process {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("PostgreSQL did not start on port " + port + ": " + endOf(logFile), e);
+        }
+    }
+
+    private static String endOf(Path log) {
+        try {
+            List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+            return String.join(" | ", lines.subList(Math.max(0, lines.size() - 6), lines.size()));
+        } catch (IOException e) {
+            return "its log " + log + " is unreadable";
         }
     }
 }
