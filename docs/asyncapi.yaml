@@ -121,6 +121,10 @@ channels:
         $ref: '#/components/messages/OrderProcessing'
       OrderBalanceChanged:
         $ref: '#/components/messages/OrderBalanceChanged'
+      OrderQueued:
+        $ref: '#/components/messages/OrderQueued'
+      PageClosureRequested:
+        $ref: '#/components/messages/PageClosureRequested'
   orderRequests:
     address: order.requests
     messages:
@@ -168,6 +172,8 @@ operations:
       - $ref: '#/channels/orderEvents/messages/OrderReviewed'
       - $ref: '#/channels/orderEvents/messages/OrderProcessing'
       - $ref: '#/channels/orderEvents/messages/OrderBalanceChanged'
+      - $ref: '#/channels/orderEvents/messages/OrderQueued'
+      - $ref: '#/channels/orderEvents/messages/PageClosureRequested'
   orderReceivesAccountCompensations:
     action: receive
     channel:
@@ -358,6 +364,7 @@ operations:
     messages:
       - $ref: '#/channels/orderEvents/messages/CaptureRequested'
       - $ref: '#/channels/orderEvents/messages/OrderConfirmed'
+      - $ref: '#/channels/orderEvents/messages/PageClosureRequested'
   notificationSendsOpsEvents:
     action: send
     channel:
@@ -1160,6 +1167,22 @@ components:
               "name" : "amount",
               "type" : "long",
               "doc" : "The amount to pay, in minor units of `currency`."
+            }, {
+              "name" : "instructionsUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The provider's page with a voucher to pay or a bank account to verify; null if the payer has nothing to do. The event is sent again when it changes.",
+              "default" : null
+            }, {
+              "name" : "instructionsExpireAt",
+              "type" : [ "null", {
+                "type" : "long",
+                "logicalType" : "timestamp-millis"
+              } ],
+              "doc" : "Until when the payer can follow the instructions; null without them.",
+              "default" : null
             } ]
           }
     StockReleased:
@@ -1404,6 +1427,14 @@ components:
                   } ],
                   "doc" : "The language of the provider's page, as a BCP 47 tag such as de or pt-BR; null for the browser's.",
                   "default" : null
+                }, {
+                  "name" : "description",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "What the provider's page shows next to the amount; null for the order's number.",
+                  "default" : null
                 } ]
               } ],
               "doc" : "How a card order is paid; null for a wallet order.",
@@ -1415,6 +1446,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's own order number; null for a wallet order in events of releases up to 0.4.0.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "As in OrderPlaced.",
               "default" : null
             } ]
           }
@@ -2292,6 +2331,14 @@ components:
                   } ],
                   "doc" : "The language of the provider's page, as a BCP 47 tag such as de or pt-BR; null for the browser's.",
                   "default" : null
+                }, {
+                  "name" : "description",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "What the provider's page shows next to the amount; null for the order's number.",
+                  "default" : null
                 } ]
               } ],
               "doc" : "How a card order is paid; null for a wallet order.",
@@ -2315,6 +2362,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "Where a card order's webhooks go, for its recovery; null for the merchant's endpoint, and for a wallet order.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's name for what is being paid, such as a basket. At most one order with it is payable or paid. Null if there is none.",
               "default" : null
             } ]
           }
@@ -2541,7 +2596,7 @@ components:
                 "type" : "string",
                 "avro.java.string" : "String"
               },
-              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT. For cards also NO_PROVIDER_ACCOUNT, AMOUNT_NOT_SUPPORTED, PROVIDER_REFUSED, PAYMENT_TIMED_OUT, AUTHORIZATION_EXPIRED, AUTHORIZATION_CANCELED or CAPTURE_REFUSED. For CHECKOUT also PAYMENT_FAILED: a processing payment failed."
+              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT. For cards also NO_PROVIDER_ACCOUNT, AMOUNT_NOT_SUPPORTED, PROVIDER_REFUSED, PAYMENT_TIMED_OUT, AUTHORIZATION_EXPIRED, AUTHORIZATION_CANCELED or CAPTURE_REFUSED. For CHECKOUT also PAYMENT_FAILED: a processing payment failed. With a reference also REPLACED, ALREADY_PAID or PAYMENT_UNDECIDED."
             }, {
               "name" : "notifyUrl",
               "type" : [ "null", {
@@ -2583,6 +2638,14 @@ components:
                 } ]
               } ],
               "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
+              "default" : null
+            }, {
+              "name" : "paidOrderId",
+              "type" : [ "null", {
+                "type" : "string",
+                "logicalType" : "uuid"
+              } ],
+              "doc" : "With ALREADY_PAID, the order with the same reference that has the payer's money. Null otherwise, and if a restore has lost that order.",
               "default" : null
             } ]
           }
@@ -3462,6 +3525,229 @@ components:
               "default" : null
             } ]
           }
+    OrderQueued:
+      name: OrderQueued
+      summary: 'An order exists, and waits for an earlier order with its reference. OrderPlaced follows once that one has ended unpaid; otherwise OrderCanceled follows.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "OrderQueued",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "An order exists, and waits for an earlier order with its reference. OrderPlaced follows once that one has ended unpaid; otherwise OrderCanceled follows.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "outTradeNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+            }, {
+              "name" : "payerAccountId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The wallet to charge, by the merchant's own name for it. Empty for a card order."
+            }, {
+              "name" : "currency",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "ISO 4217 code of every amount in this event, for example EUR."
+            }, {
+              "name" : "amount",
+              "type" : "long",
+              "doc" : "Total of the lines. In minor units of `currency` (cents for EUR, yen for JPY, fils for KWD)."
+            }, {
+              "name" : "lines",
+              "type" : {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "OrderLine",
+                  "doc" : "One line of an order: a product, a charge or a discount.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product, charge or discount."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units asked for; at least 1."
+                  }, {
+                    "name" : "unitPrice",
+                    "type" : "long",
+                    "doc" : "Price of one unit in minor units of the order's currency: at most 0 for a DISCOUNT, otherwise at least 0."
+                  }, {
+                    "name" : "kind",
+                    "type" : [ "null", {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    } ],
+                    "doc" : "Null or STOCKED for a product that needs stock. DIGITAL, SERVICE, SHIPPING, TAX, DISCOUNT and OTHER need none.",
+                    "default" : null
+                  }, {
+                    "name" : "description",
+                    "type" : [ "null", {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    } ],
+                    "doc" : "The merchant's text for this line; null if there is none.",
+                    "default" : null
+                  } ]
+                }
+              },
+              "doc" : "What was ordered; never empty. A SKU has one line for each price and description."
+            }, {
+              "name" : "payment",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "OrderPayment",
+                "doc" : "How an order is paid through a payment provider.",
+                "fields" : [ {
+                  "name" : "method",
+                  "type" : {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "CARD, or CHECKOUT for all methods that the merchant has enabled at the provider."
+                }, {
+                  "name" : "returnUrl",
+                  "type" : {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "Where the provider's page sends the payer's browser afterwards."
+                }, {
+                  "name" : "capture",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "AUTOMATIC (the default) or, with CARD, MANUAL. Null only in OrderRequested.",
+                  "default" : null
+                }, {
+                  "name" : "timeoutSeconds",
+                  "type" : [ "null", "long" ],
+                  "doc" : "How long the payer has to pay: 60 to 82800. Null for the configured default.",
+                  "default" : null
+                }, {
+                  "name" : "cancelUrl",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "Where the provider's page sends a payer who turns back; null for returnUrl.",
+                  "default" : null
+                }, {
+                  "name" : "locale",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "The language of the provider's page, as a BCP 47 tag such as de or pt-BR; null for the browser's.",
+                  "default" : null
+                }, {
+                  "name" : "description",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "What the provider's page shows next to the amount; null for the order's number.",
+                  "default" : null
+                } ]
+              } ],
+              "doc" : "How a card order is paid; null for a wallet order.",
+              "default" : null
+            }, {
+              "name" : "metadata",
+              "type" : [ "null", {
+                "type" : "map",
+                "values" : {
+                  "type" : "string",
+                  "avro.java.string" : "String"
+                },
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            }, {
+              "name" : "notifyUrl",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Where the order's webhooks go; null for the merchant's endpoint.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The reference that both orders have."
+            }, {
+              "name" : "waitsFor",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The earlier order with this reference."
+            } ]
+          }
+    PageClosureRequested:
+      name: PageClosureRequested
+      summary: 'A newer order has this order''s reference. Account closes the payment page and declines with REPLACED. If the payer has already paid, the order continues.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "PageClosureRequested",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A newer order has this order's reference. Account closes the payment page and declines with REPLACED. If the payer has already paid, the order continues.",
+            "fields" : [ {
+              "name" : "orderId",
+              "type" : {
+                "type" : "string",
+                "logicalType" : "uuid"
+              },
+              "doc" : "The order this event belongs to: a UUIDv7, the Kafka key, the saga's identity. Never null."
+            }, {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            } ]
+          }
     OrderRequested:
       name: OrderRequested
       summary: 'A request to place an order; the same as POST /v1/orders. Published to order.requests by any system.'
@@ -3508,7 +3794,7 @@ components:
             }, {
               "name" : "amount",
               "type" : [ "null", "long" ],
-              "doc" : "The total in minor units; when given it must equal the total of the lines, otherwise the request is refused.",
+              "doc" : "The total in minor units. Required without lines; with lines, it must equal their total if it is given.",
               "default" : null
             }, {
               "name" : "lines",
@@ -3552,7 +3838,7 @@ components:
                   } ]
                 }
               },
-              "doc" : "At least one line. Lines that differ only in quantity are merged."
+              "doc" : "Lines that differ only in quantity are merged. If there is none, the order is for `amount` and has no stock."
             }, {
               "name" : "notifyUrl",
               "type" : [ "null", {
@@ -3610,6 +3896,14 @@ components:
                   } ],
                   "doc" : "The language of the provider's page, as a BCP 47 tag such as de or pt-BR; null for the browser's.",
                   "default" : null
+                }, {
+                  "name" : "description",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "What the provider's page shows next to the amount; null for the order's number.",
+                  "default" : null
                 } ]
               } ],
               "doc" : "How a card order is paid; null for a wallet order.",
@@ -3625,6 +3919,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's name for what is being paid, such as a basket. At most one order with it is payable or paid. Null if there is none.",
               "default" : null
             } ]
           }

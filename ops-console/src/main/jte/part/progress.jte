@@ -19,6 +19,7 @@
 @elseif(standing.reason() == Reason.SETTLED)
 <div class="note settled ${state.equals("Paid") && !page.isAtRisk() ? "good" : "plain"}" id="standing">
 <p><strong>${state}${state.equals("Paid") && page.isAtRisk() ? ", but at risk. Do not ship this order" : ""}.</strong> ${reason}</p>
+@if(order.waitsFor() != null && "ALREADY_PAID".equals(order.reason()))<p><a id="next-step" href="${frame.root()}/orders/${order.waitsFor().toString()}">Open the paid order</a></p>@endif
 </div>
 @else
 <div class="note ${standing.reason() == Reason.PARKED || standing.reason() == Reason.DECISION ? "bad" : "warn"}" id="standing">
@@ -28,6 +29,8 @@
 <p><a id="next-step" href="${frame.root()}/parked-events/${standing.service()}/${standing.subject().toString()}">Open the parked event</a></p>
 @elseif(standing.reason() == Reason.DECISION)
 <p><a id="next-step" href="${frame.root()}/work-orders/${standing.service()}/${standing.subject().toString()}">Open the work order</a></p>
+@elseif(standing.reason() == Reason.EARLIER_ORDER)
+<p><a id="next-step" href="${frame.root()}/orders/${order.waitsFor().toString()}">Open the earlier order</a></p>
 @elseif(standing.reason() == Reason.PAYER || standing.reason() == Reason.MERCHANT || standing.reason() == Reason.PROVIDER)
 @if(order.deadlineAt() != null)
 <p>Otherwise ${OrderState.timesOut(order.state()) ? "the order is canceled" : "a work order opens"} at @template.part.time(at = order.deadlineAt())</p>
@@ -75,6 +78,7 @@
 @if(balance.unsettled() != 0)<div><dt>${balance.unsettled() > 0 ? "Owed to the payer" : "The payer owes"}</dt><dd><strong>${item.format(Math.abs(balance.unsettled()))}</strong></dd></div>@endif
 @if(payer != null)<div><dt>Payer</dt><dd>${payer}</dd></div>@endif
 <div><dt>Method</dt><dd>${page.payer() != null && !page.payer().paidWith().isEmpty() ? page.payer().paidWith() : !item.isCard() ? "Wallet" : order.payment().isCheckout() ? "Checkout, any method" : "Card"}@if(item.isCard() && "MANUAL".equals(order.payment().capture()))<div class="more">Manual capture</div>@endif</dd></div>
+@if(order.reference() != null)<div><dt>Reference</dt><dd>${order.reference()}<div class="more"><a id="attempts" href="${frame.root()}/find?q=${Text.encoded(order.reference())}">All attempts</a></div></dd></div>@endif
 <div><dt>Placed</dt><dd>@template.part.time(at = order.createdAt())</dd></div>
 <div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>
 @if(order.deadlineAt() != null)<div><dt>Deadline</dt><dd>@template.part.time(at = order.deadlineAt())</dd></div>@endif

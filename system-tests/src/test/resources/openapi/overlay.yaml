@@ -7,7 +7,7 @@ info:
 
     - **Authentication.** Send an API key, or a JWT, with the operation's scope as the bearer token.
     - **Idempotency.** Use a new `Idempotency-Key` for each POST, and the same key for its retries. A retry gets the first response.
-    - **Money.** Amounts are integers in minor units: `300` is 3.00 EUR.
+    - **Money.** Amounts are integers in the minor units of ISO 4217: `300` is 3.00 EUR, 3.00 HUF or 300 JPY. The decimals of JavaScript's `Intl` and of Stripe differ for some currencies.
     - **Errors.** Errors are `application/problem+json`. Branch on `type`, because `detail` can change.
     - **Compatibility.** Unknown request fields are rejected. Responses can gain fields.
 

@@ -1,6 +1,7 @@
 package dev.paysaga.order;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderRejected;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -69,7 +71,7 @@ final class JsonOrders implements PlainRecordDecoder {
 
     /** With the lines as sent: the event is validated again, and merged lines may exceed the limit of one line. */
     private static OrderRequested requested(Terms terms, OrderRequest request) {
-        List<OrderLine> lines = requireNonNull(request.lines()).stream()
+        List<OrderLine> lines = requireNonNullElse(request.lines(), List.<OrderRequest.@Nullable Line>of()).stream()
                 .map(Objects::requireNonNull)
                 .map(line -> new OrderLine(
                         requireNonNull(line.sku()),
@@ -87,7 +89,8 @@ final class JsonOrders implements PlainRecordDecoder {
                 lines,
                 terms.notifyUrl(),
                 terms.eventPayment(),
-                terms.eventMetadata());
+                terms.eventMetadata(),
+                terms.reference());
     }
 
     /** @throws IllegalArgumentException if the record names no merchant, which every OrderRejected has */

@@ -10,6 +10,7 @@ import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Reactions;
+import dev.paysaga.order.domain.Reference;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.domain.WorkOrderReactions;
 import dev.paysaga.order.domain.request.OrderRequest;
@@ -17,14 +18,15 @@ import dev.paysaga.order.domain.request.Validation.Invalid;
 import dev.paysaga.order.domain.request.Validation.Valid;
 import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
-import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.HandlerParticipant;
 import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.wire.EventCatalog;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -68,12 +70,14 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
     protected Supplier<LockedOrders> lock(List<SpecificRecord> events, RoundTrip trip) {
         var orders = new ArrayList<UUID>();
         var numbers = new ArrayList<OrderNumber>();
+        var references = new HashSet<Reference>();
         var workOrders = new ArrayList<UUID>();
         for (SpecificRecord event : events) {
             switch (event) {
                 case OrderRequested e -> {
                     if (validator.validate(e) instanceof Valid<Terms>(Terms terms)) {
                         numbers.add(terms.number());
+                        Optional.ofNullable(terms.scopedReference()).ifPresent(references::add);
                     }
                 }
                 case OrderRejected e -> {}
@@ -84,7 +88,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
                 default -> orders.add(PaymentSaga.orderId(event));
             }
         }
-        return store.lock(orders, numbers, workOrders, trip);
+        return store.lock(orders, numbers, references, workOrders, trip);
     }
 
     @Override
@@ -97,6 +101,8 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
                 Order now = order(event.body(), orders);
                 Decision decision = Reactions.on(event.body(), now);
                 orders.record(event.id(), event.cause(), decision);
+                // Also if nothing has changed: a recovery restores the outcome of one order, but does not act on it.
+                Attempts.dequeueBehind(decision.order(), orders, event.cause());
                 yield decision.events();
             }
         };
@@ -118,10 +124,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
                             ? List.of(Reactions.reject(requested, refused))
                             : List.of();
                 }
-                orders.place(
-                        Reactions.place(EventIds.next(System.currentTimeMillis()), terms),
-                        event.cause(),
-                        event.traceparent());
+                Attempts.place(terms, orders, event.cause(), event.traceparent());
                 yield List.of();
             }
         };

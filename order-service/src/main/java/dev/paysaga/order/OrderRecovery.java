@@ -1,5 +1,7 @@
 package dev.paysaga.order;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.RefundRequested;
@@ -9,6 +11,7 @@ import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.Reactions;
+import dev.paysaga.order.domain.References;
 import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
@@ -75,6 +78,9 @@ final class OrderRecovery implements StateRecovery {
             Set<UUID> placed = place(byOrder, duplicates);
             int changed = follow(byOrder, placed);
             duplicates.forEach(this::undo);
+            placed.stream()
+                    .filter(orderId -> !duplicates.containsKey(orderId) && hasReference(byOrder, orderId))
+                    .forEach(this::undoRivals);
             return placed.size() + changed;
         });
         return count == null ? 0 : count;
@@ -100,6 +106,35 @@ final class OrderRecovery implements StateRecovery {
         store.save(orders);
         outbox.append(Announcement.of(cause, canceled.events()));
         workOrders.openDuplicate(canceled.order(), twin);
+    }
+
+    private static boolean hasReference(Map<UUID, List<PublishedEvent>> events, UUID orderId) {
+        return PublishedHistory.placed(bodies(events.getOrDefault(orderId, List.of())))
+                .filter(placed -> placed.order().terms().reference() != null)
+                .isPresent();
+    }
+
+    /**
+     * Requests can be accepted before a loss is found. The ids of a reference grow, so a later order that is not restored itself was
+     * placed without knowledge of this one.
+     */
+    private void undoRivals(UUID orderId) {
+        Terms terms = store.lock(orderId).find(orderId).orElseThrow().terms();
+        LockedOrders orders = store.lock(terms.number(), requireNonNull(terms.scopedReference()));
+        for (Order rival : orders.withReferenceOf(terms)) {
+            Order restored = orders.find(orderId).orElseThrow();
+            if (rival.orderId().compareTo(orderId) > 0
+                    && References.holdsReference(restored)
+                    && (rival.isQueued() || References.holdsReference(rival))
+                    && !store.wasRestored(rival.orderId(), RECOVERY)) {
+                Decision undone = PublishedHistory.undoRival(restored, rival);
+                UUID cause = EventIds.derive(undone.order().orderId(), OrderService.SERVICE, "Duplicate", 0);
+                orders.record(cause, RECOVERY, undone);
+                outbox.append(Announcement.of(cause, undone.events()));
+                workOrders.openRival(restored, rival, undone.order());
+            }
+        }
+        store.save(orders);
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Reactions;
+import dev.paysaga.order.domain.Reference;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.order.domain.Terms;
@@ -93,7 +94,7 @@ public final class OrderService {
         }
     }
 
-    /** Call it on the thread of the request. */
+    /** For an order without a reference. Call it on the thread of the request. */
     public Draft draft(Terms terms, Actor actor) {
         return new Draft(
                 Reactions.place(EventIds.next(System.currentTimeMillis()), terms),
@@ -115,6 +116,9 @@ public final class OrderService {
 
     /** Places an order, unless its merchant has used its number before. */
     public Outcome place(Terms terms, Actor actor) {
+        if (terms.scopedReference() instanceof Reference reference) {
+            return inTransaction(() -> placeAttempt(terms, reference, actor));
+        }
         return inTransaction(() -> {
             Draft draft = draft(terms, actor);
             if (store.insert(draft.order(), draft.cause)) {
@@ -127,6 +131,18 @@ public final class OrderService {
                     .orElseThrow();
             return recovery.placeAgain(terms, before);
         });
+    }
+
+    private Outcome placeAttempt(Terms terms, Reference reference, Actor actor) {
+        LockedOrders orders = store.lock(terms.number(), reference);
+        Order before = orders.find(terms.number()).orElse(null);
+        if (before != null) {
+            return recovery.placeAgain(terms, before);
+        }
+        Decision placed = Attempts.place(terms, orders, Cause.of("PlaceOrder", actor), null)
+                .placed();
+        writer.save(orders);
+        return new Outcome.Accepted(placed);
     }
 
     /** Cancels an order that is not confirmed yet. Empty if the merchant has no such order. */

@@ -85,6 +85,31 @@ final class OrderWorkOrders {
                 Map.of(id, subject));
     }
 
+    /**
+     * Opens the work order about a restored order whose reference a newer order had taken meanwhile.
+     *
+     * @param undone one of the two, after the attempt to cancel it
+     */
+    void openRival(Order restored, Order rival, Order undone) {
+        UUID id = EventIds.derive(rival.orderId(), OrderService.SERVICE, DUPLICATE + "/" + restored.orderId(), 0);
+        boolean canceled = undone.status().isCanceling();
+        announcer.openAll(
+                List.of(WorkOrder.about(
+                        id,
+                        DUPLICATE,
+                        undone.orderId(),
+                        undone.merchantId(),
+                        "Reference " + rival.terms().reference() + " has two orders: "
+                                + restored.terms().outTradeNo() + ", which the database had lost, and "
+                                + rival.terms().outTradeNo() + ". Order "
+                                + undone.terms().outTradeNo()
+                                + (canceled
+                                        ? " is canceled, and a payment for it is returned."
+                                        : " could not be canceled: refund it if the other one is paid, too.")
+                                + " Close this work order with WRITE_OFF.")),
+                Map.of(id, subject(undone, undone.terms().outTradeNo(), canceled ? "CANCELED" : "CONFIRMED")));
+    }
+
     private static Subject subject(Order order, String number, String cause) {
         return new Subject(order.orderId(), number, order.terms().currency(), order.charged(), cause);
     }

@@ -43,7 +43,9 @@ public final class PaymentSaga implements EventCatalog {
                             OrderDisputed.getClassSchema(),
                             OrderReviewed.getClassSchema(),
                             OrderProcessing.getClassSchema(),
-                            OrderBalanceChanged.getClassSchema()),
+                            OrderBalanceChanged.getClassSchema(),
+                            OrderQueued.getClassSchema(),
+                            PageClosureRequested.getClassSchema()),
             ORDER_COMPENSATIONS, List.of(OrderCanceled.getClassSchema(), RefundRequested.getClassSchema()),
             INVENTORY_EVENTS,
                     List.of(

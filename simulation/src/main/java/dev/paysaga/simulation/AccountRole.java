@@ -205,7 +205,7 @@ final class AccountRole extends ServiceRole {
     static ResolveWorkOrder command(AccountWorkOrder item, String action) {
         return new ResolveWorkOrder(
                 item.id(),
-                SampleData.ORDER,
+                item.orderId(),
                 SampleData.MERCHANT,
                 action,
                 item.refundNo(),

@@ -65,7 +65,8 @@ record Coverage(Map<Cell, Set<String>> cells, Set<String> states, Set<String> ev
             CARD.providerFaults(1).redelivered(1).and(IN_TIME, MANUAL_CAPTURE),
             CARD.redelivered(1).and(IN_TIME, PENDING_IN_DASHBOARD, FAILING_REFUNDS),
             CARD.canceled().and(CHECKOUT, DEBIT, SLOW_HOLD),
-            CARD.redelivered(1).and(CHECKOUT, DEBIT));
+            CARD.redelivered(1).and(CHECKOUT, DEBIT),
+            CARD.twoAttempts().and(IN_TIME));
 
     private static final Map<PaymentWorld, Exploration> EXPLORED = new ConcurrentHashMap<>();
 

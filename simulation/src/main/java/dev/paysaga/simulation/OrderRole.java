@@ -194,7 +194,7 @@ final class OrderRole extends ServiceRole {
     }
 
     /** Versions only count transitions; worlds that differ in them alone are the same. */
-    private static Order unversioned(Order order) {
+    static Order unversioned(Order order) {
         List<Refund> refunds = order.refunds().stream()
                 .map(refund -> new Refund(
                         refund.terms(),
@@ -217,7 +217,8 @@ final class OrderRole extends ServiceRole {
                 null,
                 order.card(),
                 order.risk(),
-                order.facts());
+                order.facts(),
+                order.attempt());
     }
 
     @SuppressWarnings("unchecked")

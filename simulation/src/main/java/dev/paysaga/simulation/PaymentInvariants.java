@@ -41,6 +41,11 @@ public final class PaymentInvariants {
 
     /** @param stock units on the shelf before the first order */
     static List<Invariant> all(long stock, boolean byCard) {
+        return all(stock, byCard ? CardInvariants.all() : ofWallets());
+    }
+
+    /** @param ofMethod those that hold only for wallets, or only for cards */
+    static List<Invariant> all(long stock, List<Invariant> ofMethod) {
         var all = new ArrayList<>(List.of(
                 always("money is conserved", PaymentInvariants::moneyIsConserved),
                 always(
@@ -52,7 +57,7 @@ public final class PaymentInvariants {
                         each(saga -> saga.reservation().reason() == Reason.UNKNOWN_SKU
                                 ? "rejected for " + saga.reservation().shortSku()
                                 : null))));
-        all.addAll(byCard ? CardInvariants.all() : ofWallets());
+        all.addAll(ofMethod);
         all.addAll(List.of(
                 always("all money in suspense has a work order", PaymentInvariants::suspenseIsCovered),
                 always("published outcomes are true", each(PaymentInvariants::announcedOutcomesAreTrue)),

@@ -13,6 +13,7 @@ import dev.paysaga.events.OrderLine;
 import dev.paysaga.explorer.Choreography;
 import dev.paysaga.explorer.Command;
 import dev.paysaga.explorer.EventId;
+import dev.paysaga.explorer.Invariant;
 import dev.paysaga.explorer.Participant;
 import dev.paysaga.explorer.Step;
 import dev.paysaga.order.domain.CardTerms;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +108,13 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         IMMEDIATE,
         NO_REFUNDS,
         DEBIT,
-        SLOW_HOLD
+        SLOW_HOLD,
+        /** The orders are attempts with one reference. The following options need this one, and CARD. */
+        REFERENCE,
+        /** The first attempt is a wallet order. */
+        WALLET_FIRST,
+        /** The last attempt is a wallet order. */
+        WALLET_LAST
     }
 
     /**
@@ -189,6 +197,11 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         return ofOneOrder().units(2).and(Option.CARD, Option.BASKET);
     }
 
+    /** Two attempts with one reference, for the last units in stock. */
+    public PaymentWorld twoAttempts() {
+        return orders(2).and(Option.REFERENCE);
+    }
+
     public PaymentWorld providerFaults(int times) {
         return with(new Faults(faults.redeliveries(), faults.parkings(), faults.rewinds(), faults.overlaps(), times));
     }
@@ -236,8 +249,20 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
     /** The choreography with a replaced participant, command or derivation of event ids, for tests of the invariants. */
     Choreography choreography(
             UnaryOperator<Participant> replaced, UnaryOperator<Command> replacedCommand, EventId eventId) {
-        var participants = new ArrayList<Participant>(
-                List.of(new OrderRole(), new InventoryRole(units), new AccountRole(wallet), new NotificationRole()));
+        return choreography(replaced, replacedCommand, eventId, new AttemptsRole());
+    }
+
+    /** @param attempts stands for order-service with {@link Option#REFERENCE} */
+    Choreography choreography(
+            UnaryOperator<Participant> replaced,
+            UnaryOperator<Command> replacedCommand,
+            EventId eventId,
+            AttemptsRole attempts) {
+        var participants = new ArrayList<Participant>(List.of(
+                has(Option.REFERENCE) ? attempts : new OrderRole(),
+                new InventoryRole(units),
+                new AccountRole(wallet),
+                new NotificationRole()));
         if (has(Option.REPEAT_REQUESTS)) {
             participants.add(new ClientRole());
         }
@@ -253,19 +278,50 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         if (has(Option.INBOX)) {
             world.eventId(eventId);
         }
-        PaymentInvariants.all(units, has(Option.CARD)).forEach(world::invariant);
-        if (has(Option.CARD)) {
-            PayerInvariants.all(has(Option.CLAIM)).forEach(world::invariant);
-        }
-        if (has(Option.DEBIT) || has(Option.SLOW_HOLD)) {
-            ProcessingInvariants.all(has(Option.CHECKOUT)).forEach(world::invariant);
-        }
-        commands().stream().map(replacedCommand).forEach(world::command);
+        invariants().forEach(world::invariant);
+        (has(Option.REFERENCE) ? attemptCommands(attempts) : commands())
+                .stream().map(replacedCommand).forEach(world::command);
         return world.build();
+    }
+
+    private List<Invariant> invariants() {
+        boolean mixed = has(Option.WALLET_FIRST) || has(Option.WALLET_LAST);
+        var all = new ArrayList<>(
+                mixed ? PaymentInvariants.all(units, List.of()) : PaymentInvariants.all(units, has(Option.CARD)));
+        if (has(Option.CARD) && !mixed) {
+            all.addAll(PayerInvariants.all(has(Option.CLAIM)));
+        }
+        boolean processing = has(Option.DEBIT) || has(Option.SLOW_HOLD);
+        if (processing && !mixed) {
+            all.addAll(ProcessingInvariants.all(has(Option.CHECKOUT)));
+        }
+        if (has(Option.REFERENCE)) {
+            all.addAll(AttemptInvariants.all(
+                    has(Option.IN_TIME) && !has(Option.CANCEL) && !processing && faults.provider() == 0));
+        }
+        return all;
+    }
+
+    private List<Command> attemptCommands(AttemptsRole role) {
+        List<Terms> attempts = IntStream.range(0, orders)
+                .mapToObj(number -> terms(
+                        String.valueOf(number + 1),
+                        has(Option.CARD)
+                                && !(number == 0 && has(Option.WALLET_FIRST))
+                                && !(number == orders - 1 && has(Option.WALLET_LAST)),
+                        "basket"))
+                .toList();
+        var commands = new ArrayList<>(role.commands(attempts, !has(Option.IN_TIME), has(Option.CANCEL)));
+        commands.addAll(ProviderRole.commands(this, new CardWorker()));
+        return commands;
     }
 
     /** The content of the orders. */
     private Terms terms() {
+        return terms("1", has(Option.CARD), null);
+    }
+
+    private Terms terms(String number, boolean byCard, @Nullable String reference) {
         List<OrderLine> lines = has(Option.FREE)
                 ? SampleData.FREE_TEA
                 : has(Option.NO_STOCK)
@@ -275,17 +331,18 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
                                 : has(Option.BASKET) ? SampleData.BASKET : SampleData.ONE_TEA.lines();
         String capture = has(Option.MANUAL_CAPTURE) ? CardTerms.MANUAL : CardTerms.AUTOMATIC;
         String method = has(Option.CHECKOUT) ? CardTerms.CHECKOUT : CardTerms.CARD;
-        CardTerms card = has(Option.CARD) ? new CardTerms(method, "https://shop.example", capture, null) : null;
+        CardTerms card = byCard ? new CardTerms(method, "https://shop.example", capture, null) : null;
         return new Terms(
                 SampleData.MERCHANT,
-                "1",
+                number,
                 card == null ? SampleData.PAYER : "",
                 SampleData.EUR,
                 Terms.total(lines),
                 lines,
                 null,
                 card,
-                Map.of());
+                Map.of(),
+                reference);
     }
 
     /** A command about one saga. */

@@ -75,7 +75,8 @@ final class Mutants {
                         CardOrderMutants.all(),
                         CardPaymentMutants.all(),
                         CheckoutMutants.all(),
-                        PayerMutants.all())
+                        PayerMutants.all(),
+                        AttemptMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -43,6 +43,7 @@ final class ReactionTable {
             "PaymentProcessing",
             "OrderProcessing",
             "CaptureRequested",
+            "PageClosureRequested",
             "CaptureFailed",
             "PaymentDisputed",
             "PaymentReviewed",

@@ -37,11 +37,12 @@ final class LostPaymentStore {
             join provider_accounts owner on owner.provider_account_id = finder.provider_account_id
                 or l.untagged and (owner.provider, owner.external_id) = (finder.provider, finder.external_id)""";
 
-    /** A subquery for a row {@code p} of {@code card_payments}: the states of the lost pages that have its order's number. */
+    /** A subquery for a row {@code p} of {@code card_payments}: the states of the lost pages that have its order's number or reference. */
     static final String PAGES_WITH_NUMBER =
             """
             select l.number from %s
-            where p.card -> 'page' = 'null' and l.order_no = substr(p.card ->> 'description', %d)
+            where p.card -> 'page' = 'null'
+              and (l.order_no = substr(p.card ->> 'description', %d) or l.order_reference = p.card -> 'options' ->> 'reference')
               and owner.merchant_id = (select merchant_id from payments own where own.order_id = p.order_id)
               and not exists (select from provider_references where reference = l.page)
               and not (l.order_id = p.order_id and %s)""".formatted(OWNED, ProviderCall.Start.describe("").length() + 1, REPLAYED);
@@ -106,14 +107,12 @@ final class LostPaymentStore {
     /** The minute lets the other services publish their outboxes again. */
     void add(UUID account, Restore restore, OrderPage page) {
         jdbc.sql("""
-                insert into lost_payments (page, provider_account_id, order_id, order_no, untagged, wait_until)
-                values (?, ?, ?, ?, ?, case when ? then now() + interval '1 minute' end) on conflict do nothing
+                insert into lost_payments (page, provider_account_id, order_id, order_no, order_reference, untagged, wait_until)
+                values (?, ?, ?, ?, ?, ?, case when ? then now() + interval '1 minute' end) on conflict do nothing
                 """)
+                .params(page.reference(), account, page.orderId(), StorableText.of(page.orderNo()))
+                .param(reference(page))
                 .params(
-                        page.reference(),
-                        account,
-                        page.orderId(),
-                        StorableText.of(page.orderNo()),
                         page.tag() == null,
                         EventIds.time(page.orderId())
                                 < restore.backupAt().plus(CLOCKS).toEpochMilli())
@@ -173,13 +172,19 @@ final class LostPaymentStore {
     /** Adds nothing if the page's order has a page. */
     void addIfLost(UUID account, OrderPage page) {
         jdbc.sql("""
-                insert into lost_payments (page, provider_account_id, order_id, order_no, untagged)
-                select ?, ?, order_id, ?, false from (select ?::uuid as order_id) l
+                insert into lost_payments (page, provider_account_id, order_id, order_no, order_reference, untagged)
+                select ?, ?, order_id, ?, ?, false from (select ?::uuid as order_id) l
                 where not exists (select from card_payments p where p.order_id = l.order_id and card -> 'page' <> 'null')
                 on conflict do nothing
                 """)
-                .params(page.reference(), account, StorableText.of(page.orderNo()), page.orderId())
+                .params(page.reference(), account, StorableText.of(page.orderNo()))
+                .param(reference(page))
+                .param(page.orderId())
                 .update();
+    }
+
+    private static @Nullable String reference(OrderPage page) {
+        return page.orderReference() instanceof String reference ? StorableText.of(reference) : null;
     }
 
     void searched(UUID account, ServerStart start) {
@@ -268,6 +273,25 @@ final class LostPaymentStore {
                 .param("no", orderNo)
                 .query((row, number) -> new OrderNumber(row.getString(1), row.getString(2)))
                 .set();
+    }
+
+    /** What the merchant's lost pages with this reference mean for a new payment. A search that cannot end does not count. */
+    LostNumber ofReference(String merchantId, String reference) {
+        return jdbc.sql("""
+                select not exists (select from backup_restores, provider_accounts
+                                   where merchant_id = :merchant and restored_at > searched_restore and active and not key_rejected),
+                       array(select l.number from %s
+                             where owner.merchant_id = :merchant and l.order_reference = :reference
+                               and not exists (select from provider_references where reference = l.page))
+                """.formatted(OWNED))
+                .param("merchant", merchantId)
+                .param("reference", reference)
+                .query((row, number) -> LostNumber.of(
+                        row.getBoolean(1),
+                        Stream.of((String[]) row.getArray(2).getArray())
+                                .map(LostNumber::valueOf)
+                                .toList()))
+                .single();
     }
 
     record OrderNumber(String merchantId, String orderNo) {}

@@ -2,6 +2,7 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.LostPaymentStore.OrderNumber;
 import dev.paysaga.account.payment.LostOrders;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.saga.recovery.DatabaseReplaced;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,11 @@ final class PaidNumbers implements LostOrders {
     public boolean isPaid(String merchantId, String orderNo) {
         Set<OrderNumber> known = settled;
         return (known == null ? store.paidNumbers(orderNo) : known).contains(new OrderNumber(merchantId, orderNo));
+    }
+
+    @Override
+    public LostNumber ofReference(String merchantId, String reference) {
+        return store.ofReference(merchantId, reference);
     }
 
     void refresh() {

@@ -2,6 +2,7 @@ package dev.paysaga.account.payment;
 
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
+import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.Reactions;
@@ -158,10 +159,11 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         if (event instanceof ResolveWorkOrder command) {
             return WorkOrderReactions.resolve(command, locked.workOrder(command.getWorkOrderId()), payment, accounts);
         }
-        if (event instanceof StockReserved reserved
-                && payment.status() == Payment.Status.UNSEEN
-                && repeatsLostPayment(reserved)) {
-            return Reactions.alreadyPaid(reserved, payment, accounts);
+        if (event instanceof StockReserved reserved && payment.status() == Payment.Status.UNSEEN) {
+            LostNumber lostPayment = lostPaymentOf(reserved);
+            if (lostPayment != LostNumber.FREE) {
+                return Reactions.repeatsLost(lostPayment, reserved, payment, accounts);
+            }
         }
         return Reactions.HANDLERS.decide(
                 event,
@@ -173,10 +175,16 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
     }
 
     /** For wallet orders. A card order's worker checks that before it asks for a page. */
-    private boolean repeatsLostPayment(StockReserved event) {
-        return event.getPayment() == null
-                && event.getOutTradeNo() instanceof String number
-                && lost.isPaid(event.getMerchantId(), number);
+    private LostNumber lostPaymentOf(StockReserved event) {
+        if (event.getPayment() != null) {
+            return LostNumber.FREE;
+        }
+        if (event.getOutTradeNo() instanceof String number && lost.isPaid(event.getMerchantId(), number)) {
+            return LostNumber.PAID;
+        }
+        return event.getReference() instanceof String reference
+                ? lost.ofReference(event.getMerchantId(), reference)
+                : LostNumber.FREE;
     }
 
     private CardContext cardContext(ReceivedEvent event, LockedPayments locked) {

@@ -30,6 +30,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class PaymentApi {
 
+    /** A shop's key needs no access to wallets in order to see the payments of its orders. */
+    private static final String MAY_READ =
+            "hasAnyAuthority('SCOPE_accounts:read', 'SCOPE_orders:read', 'SCOPE_ops', 'SCOPE_ops:read')";
+
     private static final int PAYER_ORDERS = 100;
 
     private final PaymentStore store;
@@ -46,14 +50,14 @@ class PaymentApi {
 
     @GetMapping("/v1/payments/{orderId}")
     @ApiOperation("Reads an order's payment")
-    @PreAuthorize(Scopes.READ)
+    @PreAuthorize(MAY_READ)
     PaymentView get(@PathVariable UUID orderId, @RequestParam @Nullable String merchantId, Caller caller) {
         return withPayer(find(orderId, Owner.visibleTo(caller, merchantId)), caller);
     }
 
     @GetMapping("/v1/payments")
     @ApiOperation(value = "Finds a card payment by one of the provider's ids", problems = "404 not-found")
-    @PreAuthorize(Scopes.READ)
+    @PreAuthorize(MAY_READ)
     PaymentView search(@RequestParam String providerRef, Caller caller) {
         String merchantId = Owner.visibleTo(caller, null);
         return cards.ordersOf(Names.normalized(providerRef)).stream()
@@ -68,7 +72,7 @@ class PaymentApi {
     @ApiOperation(
             value = "Starts a status check at the provider; returns the payment's state before the check",
             problems = "409 no-provider-payment")
-    @PreAuthorize("hasAnyAuthority('SCOPE_accounts:write', 'SCOPE_ops')")
+    @PreAuthorize("hasAnyAuthority('SCOPE_accounts:write', 'SCOPE_orders:write', 'SCOPE_ops')")
     PaymentView inquire(@PathVariable UUID orderId, Caller caller) {
         Payment payment = atProvider(orderId, caller);
         batches.inquireSoon(payment);

@@ -111,12 +111,18 @@ public interface PaymentProvider {
     /**
      * @param reference with which {@link ProviderCall.Start} was accepted
      * @param tag of that call; null if the page has none. An adapter that returns tags must list the newest pages first
+     * @param orderReference of that call; null if the page has none
      */
     record OrderPage(
             String reference,
             UUID orderId,
             String orderNo,
-            @Nullable UUID tag) {
+            @Nullable UUID tag,
+            @Nullable String orderReference) {
+
+        public OrderPage(String reference, UUID orderId, String orderNo, @Nullable UUID tag) {
+            this(reference, orderId, orderNo, tag, null);
+        }
 
         public OrderPage(String reference, UUID orderId, String orderNo) {
             this(reference, orderId, orderNo, null);

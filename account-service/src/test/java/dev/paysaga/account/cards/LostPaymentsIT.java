@@ -375,6 +375,65 @@ class LostPaymentsIT extends CardTestBase {
     }
 
     @Test
+    void a_reference_that_has_taken_money_gets_no_second_payment_and_its_open_page_is_closed() {
+        stripe.pay(lostPageOf("paid"), TestCard.PAYS);
+        String open = lostPageOf("open");
+        stripe.failAlways(Operation.LIST_PAGES, SandboxFault.SERVER_ERROR);
+        UUID paidAgain = newOrder();
+        UUID openAgain = newOrder();
+        var card = new OrderPayment("CARD", "https://shop.example/done", null, null);
+
+        restore();
+        poll(attempt(paidAgain, "paid", card), attempt(openAgain, "open", card));
+        assertThat(declineOfWalletOrder("open")).isEqualTo("PAYMENT_UNDECIDED");
+        stripe.release();
+
+        awaitStatus(paidAgain, "FAILED");
+        awaitStatus(openAgain, "AUTHORIZING");
+        assertThat(payment(paidAgain).path("reason").asString()).isEqualTo("ALREADY_PAID");
+        assertThat(stripe.pay(open, TestCard.PAYS)).isFalse();
+        assertThat(declineOfWalletOrder("paid")).isEqualTo("ALREADY_PAID");
+        assertThat(declineOfWalletOrder("open")).isEqualTo("UNKNOWN_ACCOUNT");
+    }
+
+    private String lostPageOf(String reference) {
+        UUID order = newOrder();
+        var start = new ProviderCall.Start(
+                callId(order, "START/"),
+                order,
+                1000,
+                "EUR",
+                "Order " + number(order),
+                "https://shop.example/done",
+                false,
+                null,
+                null,
+                providerAccount,
+                null,
+                reference);
+        return ((Outcome.Accepted) sandbox().send(start)).reference();
+    }
+
+    private StockReserved attempt(UUID order, String reference, @Nullable OrderPayment card) {
+        return new StockReserved(
+                order,
+                merchant,
+                card == null ? "unknown" : "",
+                "EUR",
+                1000L,
+                List.of(),
+                card,
+                number(order),
+                reference);
+    }
+
+    private String declineOfWalletOrder(String reference) {
+        UUID order = newOrder();
+        poll(attempt(order, reference, null));
+        return payment(order).path("reason").asString();
+    }
+
+    @Test
     void a_number_is_free_again_once_its_lost_payment_is_refunded_in_full() {
         Lost inFull = captured(newOrder());
         Lost inPart = captured(newOrder());

@@ -53,7 +53,8 @@ public final class PublishedDecisions {
                         e.getLines(),
                         e.getPayment(),
                         null,
-                        null);
+                        null,
+                        e.getReference());
             case StockRejected e ->
                 received != null ? received : new OrderCanceled(e.getOrderId(), e.getMerchantId(), "");
             case StockCommitted e -> new OrderConfirmed(e.getOrderId(), e.getMerchantId(), e.getLines(), null);

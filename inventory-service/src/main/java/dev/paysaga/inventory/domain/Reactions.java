@@ -195,7 +195,8 @@ public final class Reactions {
                 placed.getAmount(),
                 placed.getLines(),
                 placed.getPayment(),
-                placed.getOutTradeNo());
+                placed.getOutTradeNo(),
+                placed.getReference());
     }
 
     private static StockRejected rejected(Reservation now, Reason reason) {

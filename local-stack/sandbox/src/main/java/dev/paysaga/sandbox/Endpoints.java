@@ -49,15 +49,15 @@ record Endpoints(Account account, URI publicUrl) {
                         .map(path -> intent ? "payment_intent." + path : path)
                         .toList());
                 yield () -> intent
-                        ? StripeJson.intent(account.intent(id), depth - 1)
+                        ? StripeJson.intent(account.intent(id), publicUrl, depth - 1)
                         : StripeJson.session(account.session(id), publicUrl, depth);
             }
             case CLOSE -> () -> StripeJson.session(lifecycle.expire(account.session(id)), publicUrl, 0);
             case CAPTURE -> {
                 Long amount = form.optionalNumber("amount_to_capture");
-                yield () -> StripeJson.intent(lifecycle.capture(account.intent(id), amount), 0);
+                yield () -> StripeJson.intent(lifecycle.capture(account.intent(id), amount), publicUrl, 0);
             }
-            case VOID -> () -> StripeJson.intent(lifecycle.cancel(account.intent(id)), 0);
+            case VOID -> () -> StripeJson.intent(lifecycle.cancel(account.intent(id)), publicUrl, 0);
             case REFUND -> {
                 String intent = form.required("payment_intent");
                 Long amount = form.optionalNumber("amount");
@@ -145,7 +145,7 @@ record Endpoints(Account account, URI publicUrl) {
 
     private static Stream<ObjectNode> charges(Payment payment) {
         return payment.attempt() != null
-                        && StripeJson.intent(payment, 1).get("latest_charge") instanceof ObjectNode charge
+                        && StripeJson.intent(payment, null, 1).get("latest_charge") instanceof ObjectNode charge
                 ? Stream.of(charge)
                 : Stream.of();
     }

@@ -41,7 +41,7 @@ record Lifecycle(Account account) {
         Payment submitted = payment.with(method.isDelayed() ? Stage.PROCESSING : Stage.CAPTURED, attempt);
         return save(
                 credit(submitted, payment.terms().amount()),
-                "payment_intent." + submitted.stage().intent,
+                "payment_intent." + submitted.intentStatus(),
                 "checkout.session.completed");
     }
 
@@ -74,7 +74,7 @@ record Lifecycle(Account account) {
     Payment returnDebit(Payment payment) {
         ApiError.check(
                 payment.method() instanceof TestMethod method
-                        && method.isDelayed()
+                        && method.isDebit()
                         && payment.disputes().isEmpty(),
                 "Only a debit can be returned, and only once.");
         return dispute(payment, null, DisputeStatus.LOST);

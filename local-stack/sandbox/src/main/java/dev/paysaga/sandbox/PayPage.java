@@ -64,7 +64,8 @@ record PayPage(Accounts accounts) {
         if (TestMethod.of(choice).orElse(null) instanceof TestMethod method) {
             return payment.payable() ? lifecycle.pay(payment, method, email) : payment;
         }
-        String others = payment.terms().offersMethods() ? ", or ideal, ideal_no_refund, debit or debit_fails." : ".";
+        String others =
+                payment.terms().offersMethods() ? ", or ideal, ideal_no_refund, debit, debit_fails or voucher." : ".";
         TestCard card = TestCard.of(choice.replaceAll("[\\s-]", ""))
                 .orElseThrow(() -> new ApiError(400, null, "Choose one of the test cards" + others));
         return payment.payable() ? lifecycle.pay(payment, card, email) : payment;
@@ -113,10 +114,12 @@ record PayPage(Accounts accounts) {
                     </form>""");
             case HELD, CAPTURED -> page(200, "Payment received", summary + back);
             case PROCESSING ->
-                page(
-                        200,
-                        "Payment is processing",
-                        summary + "<p>Your bank decides within five days. Do not pay again.</p>" + back);
+                payment.awaitsVoucher()
+                        ? page(200, "Your voucher", summary + "<p>Pay it at your bank within seven days.</p>" + back)
+                        : page(
+                                200,
+                                "Payment is processing",
+                                summary + "<p>Your bank decides within five days. Do not pay again.</p>" + back);
             case DEBIT_FAILED -> page(410, "Payment failed", summary + "<p>Your bank refused the debit.</p>" + back);
             case PAGE_EXPIRED -> page(410, "This page has expired", summary + "<p>You were not charged.</p>" + back);
             case VOIDED, HOLD_EXPIRED ->
@@ -140,8 +143,7 @@ record PayPage(Accounts accounts) {
                         card.number, "<code>" + card.number.replaceAll("(.{4})(?!$)", "$1 ") + "</code>", card.effect))
                 .collect(Collectors.joining());
         String methods = Stream.of(TestMethod.values())
-                .map(method ->
-                        choice(method.formValue(), method.isDelayed() ? "SEPA Direct Debit" : "iDEAL", method.effect))
+                .map(method -> choice(method.formValue(), method.label(), method.effect))
                 .collect(Collectors.joining("", "<fieldset><legend>Bank payment</legend>\n", "</fieldset>"));
         String language = terms.locale() == null
                 ? ""

@@ -116,6 +116,14 @@ record Payment(
 
     record Dispute(String id, long amount, DisputeStatus status, long created, List<Books.Transaction> transactions) {}
 
+    boolean awaitsVoucher() {
+        return stage == Stage.PROCESSING && method() == TestMethod.VOUCHER;
+    }
+
+    String intentStatus() {
+        return awaitsVoucher() ? "requires_action" : stage.intent;
+    }
+
     String sessionId() {
         return "cs_test_" + terms.token();
     }

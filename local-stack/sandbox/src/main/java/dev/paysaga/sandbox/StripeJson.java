@@ -27,7 +27,7 @@ final class StripeJson {
                 .put("locale", terms.locale())
                 .putPOJO(
                         "payment_method_types",
-                        terms.offersMethods() ? List.of("card", "ideal", "sepa_debit") : List.of("card"))
+                        terms.offersMethods() ? List.of("card", "ideal", "sepa_debit", "multibanco") : List.of("card"))
                 .put("expires_at", payment.expiresAt())
                 .put(
                         "url",
@@ -42,12 +42,12 @@ final class StripeJson {
             json.putObject("customer_details").put("email", payment.attempt().email());
         }
         if (depth > 0 && payment.attempt() != null) {
-            json.set("payment_intent", intent(payment, depth - 1));
+            json.set("payment_intent", intent(payment, publicUrl, depth - 1));
         }
         return json;
     }
 
-    static ObjectNode intent(Payment payment, int depth) {
+    static ObjectNode intent(Payment payment, @Nullable URI publicUrl, int depth) {
         Payment.Attempt attempt = requireNonNull(payment.attempt());
         Stage stage = payment.stage();
         boolean declined = attempt.card() == TestCard.DECLINED;
@@ -57,7 +57,7 @@ final class StripeJson {
                         "payment_intent",
                         payment.intentId(),
                         payment.terms().created())
-                .put("status", stage.intent)
+                .put("status", payment.intentStatus())
                 .put("capture_method", payment.terms().anyMethod() ? "automatic_async" : "manual")
                 .put("description", payment.terms().description())
                 .put("amount", payment.terms().amount())
@@ -77,6 +77,15 @@ final class StripeJson {
                     .put("type", declined ? "card_error" : "invalid_request_error")
                     .put("code", declined ? "card_declined" : "payment_intent_authentication_failure")
                     .put("decline_code", declined ? "insufficient_funds" : null);
+        }
+        if (payment.awaitsVoucher() && publicUrl != null) {
+            json.putObject("next_action")
+                    .put("type", "multibanco_display_details")
+                    .putObject("multibanco_display_details")
+                    .put("expires_at", attempt.at() + 7 * Payment.DAY)
+                    .put(
+                            "hosted_voucher_url",
+                            publicUrl.resolve("/pay/" + payment.sessionId()).toString());
         }
         if (depth > 0 && charged) {
             json.set("latest_charge", charge(payment, attempt, depth - 1));
@@ -109,9 +118,9 @@ final class StripeJson {
             details.put("brand", "visa")
                     .put("last4", requireNonNull(attempt.card()).number.substring(12))
                     .put("capture_before", attempt.failed() ? null : payment.captureBefore());
-        } else if (attempt.method().isDelayed()) {
+        } else if (attempt.method().isDebit()) {
             details.put("last4", attempt.method().last4);
-        } else {
+        } else if (attempt.method() != TestMethod.VOUCHER) {
             details.put("bank", "ing").put("iban_last4", attempt.method().last4);
         }
         if (depth > 0) {
@@ -150,7 +159,7 @@ final class StripeJson {
                     .put("amount", dispute.amount())
                     .put("charge", payment.chargeId())
                     .put("payment_intent", payment.intentId());
-            boolean appeal = payment.method() == null || !payment.method().isDelayed();
+            boolean appeal = payment.method() == null || !payment.method().isDebit();
             json.putObject("evidence_details").put("due_by", appeal ? dispute.created() + 14 * Payment.DAY : 0);
             json.putArray("balance_transactions")
                     .addAll(dispute.transactions().stream()
@@ -221,7 +230,7 @@ final class StripeJson {
                     .findFirst()
                     .orElseThrow();
         } else {
-            subject = event.type().startsWith("checkout.") ? session(payment, null, 0) : intent(payment, 0);
+            subject = event.type().startsWith("checkout.") ? session(payment, null, 0) : intent(payment, null, 0);
         }
         ObjectNode json = Json.object()
                 .put("id", "evt_" + account.token + event.number())

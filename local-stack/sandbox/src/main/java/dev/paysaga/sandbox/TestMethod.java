@@ -9,7 +9,9 @@ public enum TestMethod {
     IDEAL("ideal", "5264", "Payment succeeds at once"),
     IDEAL_NO_REFUND("ideal", "5264", "Succeeds; refunds are refused"),
     DEBIT("sepa_debit", "3204", "Succeeds after five days"),
-    DEBIT_FAILS("sepa_debit", "3202", "Fails after five days");
+    DEBIT_FAILS("sepa_debit", "3202", "Fails after five days"),
+    /** Decided like a debit. Until then, the payment has a link to the voucher. */
+    VOUCHER("multibanco", "", "The payer gets a voucher, and pays it after five days");
 
     /** Stripe's payment method type. */
     final String type;
@@ -24,7 +26,15 @@ public enum TestMethod {
     }
 
     boolean isDelayed() {
+        return isDebit() || this == VOUCHER;
+    }
+
+    boolean isDebit() {
         return this == DEBIT || this == DEBIT_FAILS;
+    }
+
+    String label() {
+        return this == VOUCHER ? "Multibanco" : isDebit() ? "SEPA Direct Debit" : "iDEAL";
     }
 
     String formValue() {

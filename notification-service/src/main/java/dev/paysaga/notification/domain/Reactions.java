@@ -24,6 +24,7 @@ import dev.paysaga.saga.Handlers;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * event              data of the notification           once per
  * OrderPaid          currency, amount                   order
- * OrderClosed        reason                             order
+ * OrderClosed        reason, paidOrderId                order
  * OrderRefunded      currency, amount, refundedAmount   order and refund
  * OrderRefundFailed  currency, amount, reason           order and refund
  * OrderProcessing    currency, amount                   order
@@ -100,6 +101,9 @@ public final class Reactions {
     }
 
     public static Notification on(OrderClosed closed) {
+        Map<String, Object> data = closed.getPaidOrderId() instanceof UUID paid
+                ? Map.of("reason", closed.getReason(), "paidOrderId", paid.toString())
+                : Map.of("reason", closed.getReason());
         return new Notification(
                 closed.getMerchantId(),
                 closed.getOrderId(),
@@ -107,7 +111,7 @@ public final class Reactions {
                 Kind.OrderClosed,
                 null,
                 closed.getNotifyUrl(),
-                with(closed.getMetadata(), closed.getPayerBalance(), Map.of("reason", closed.getReason())));
+                with(closed.getMetadata(), closed.getPayerBalance(), data));
     }
 
     public static Notification on(OrderRefunded refunded) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * type                  data besides orderId, outTradeNo, merchantId, payerBalance, metadata and sequence
  * order.paid            status, currency, amount; for cards atRisk, reviewStatus
- * order.closed          status, reason
+ * order.closed          status, reason; with ALREADY_PAID paidOrderId
  * order.refunded        status, refundNo, currency, amount, refundedAmount
  * order.refund_failed   status, refundNo, currency, amount, reason; for cards refundedAmount, providerReason
  * order.processing      status, currency, amount
@@ -67,7 +67,7 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
             }
             case OrderClosed -> {
                 data.put("status", "CANCELED");
-                copy(notification, data, "reason");
+                copy(notification, data, "reason", "paidOrderId");
             }
             case OrderRefunded -> {
                 putStatus(data, before.statusAfter((Number) notification.data().get("refundedAmount")));

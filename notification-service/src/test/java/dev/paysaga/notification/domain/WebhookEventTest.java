@@ -180,7 +180,7 @@ class WebhookEventTest {
         "PAYMENT_REVIEWED, Fraud review for order T-1001 (REJECTED), At risk: true",
         "ORDER_CAPTURE_FAILED, Capture C-1 for order T-1001 failed: 6.00 EUR, Reason: card_declined",
         "PAYMENT_DISPUTED, Dispute for order T-1001 (needs_response): 6.00 EUR, Withdrawn: 6.00 EUR",
-        "ORDER_CLOSED, Order T-1001 was canceled, Reason: OUT_OF_STOCK",
+        "ORDER_CLOSED, Order T-1001 was canceled, Reason: ALREADY_PAID",
         "ORDER_REFUNDED, Refund R-1 for order T-1001 was completed: 2.00 EUR, Total refunded: 2.00 EUR",
         "ORDER_REFUND_FAILED, Refund R-2 for order T-1001 failed: 3.00 EUR, Merchant id: acme"
     })

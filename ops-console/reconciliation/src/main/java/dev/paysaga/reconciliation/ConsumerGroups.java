@@ -54,7 +54,7 @@ public final class ConsumerGroups {
                     "inventory.events",
                     Set.of("StockReserved"),
                     "order.events",
-                    Set.of("OrderConfirmed", "CaptureRequested")),
+                    Set.of("OrderConfirmed", "CaptureRequested", "PageClosureRequested")),
             "account.compensation",
             Map.of("order.compensations", Set.of("OrderCanceled", "RefundRequested")),
             "notification.forward",

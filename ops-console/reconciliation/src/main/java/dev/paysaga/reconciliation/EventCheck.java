@@ -99,7 +99,7 @@ final class EventCheck {
                             + event.service());
         }
         ConsumerGroups.handling(event.topic(), event.type()).forEach(group -> listened(group, event));
-        if (event.type().equals("OrderPlaced")) {
+        if (event.type().equals("OrderPlaced") || event.type().equals("OrderQueued")) {
             placed(event);
         }
     }
@@ -125,7 +125,7 @@ final class EventCheck {
     private void placed(PublishedEvent event) {
         UUID order = StatementRows.uuid(event.key());
         if (order != null && !rows.orders.containsKey(order)) {
-            findings.add("order-missing", order, null, "OrderPlaced " + event.id() + " is in " + event.topic());
+            findings.add("order-missing", order, null, event.type() + " " + event.id() + " is in " + event.topic());
         }
     }
 

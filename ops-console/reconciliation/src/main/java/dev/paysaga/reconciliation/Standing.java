@@ -50,7 +50,9 @@ public record Standing(
         /** account-service has the request, and the provider has not completed it. */
         PROVIDER,
         /** No request for the awaited answer is known: an event is missing, or its record is behind. */
-        NOT_REQUESTED
+        NOT_REQUESTED,
+        /** An earlier order with the same reference has not ended. */
+        EARLIER_ORDER
     }
 
     /**
@@ -70,6 +72,8 @@ public record Standing(
      * @param suspendedRefunds how many refunds wait for a decision
      * @param awaitsPayer whether the payer has a payment page
      * @param processing whether it waits for a processing payment
+     * @param queued whether it has not been started, because of an earlier order with its reference
+     * @param replaced whether a newer order wants its payment page closed
      */
     public record State(
             int state,
@@ -81,7 +85,40 @@ public record Standing(
             int suspendedRefunds,
             boolean card,
             boolean awaitsPayer,
-            boolean processing) {
+            boolean processing,
+            boolean queued,
+            boolean replaced) {
+
+        /** Of an order without a reference. */
+        public State(
+                int state,
+                boolean stockCommitted,
+                boolean paymentCaptured,
+                boolean stockReleased,
+                boolean paymentVoided,
+                int requestedRefunds,
+                int suspendedRefunds,
+                boolean card,
+                boolean awaitsPayer,
+                boolean processing) {
+            this(
+                    state,
+                    stockCommitted,
+                    paymentCaptured,
+                    stockReleased,
+                    paymentVoided,
+                    requestedRefunds,
+                    suspendedRefunds,
+                    card,
+                    awaitsPayer,
+                    processing,
+                    false,
+                    false);
+        }
+
+        private boolean awaitsEarlierOrder() {
+            return queued && state == OrderState.CREATED;
+        }
 
         boolean isSettled() {
             return OrderState.TERMINAL.contains(state);
@@ -100,6 +137,9 @@ public record Standing(
 
     /** The answers that move an order on. */
     public static List<Awaited> awaited(State order) {
+        if (order.awaitsEarlierOrder()) {
+            return List.of();
+        }
         var awaited = new ArrayList<Awaited>();
         Set<String> payment = order.card() && !order.awaitsPayer() ? PAGE_DECIDED : PAYMENT_DECIDED;
         switch (order.state()) {
@@ -168,6 +208,14 @@ public record Standing(
                     null,
                     null);
         }
+        if (order.awaitsEarlierOrder()) {
+            return new Standing(
+                    Reason.EARLIER_ORDER,
+                    "Waiting until an earlier order with the same reference is closed unpaid.",
+                    awaited,
+                    null,
+                    null);
+        }
         if (order.state() == OrderState.AUTHORIZED) {
             return new Standing(Reason.MERCHANT, "Waiting for the merchant to capture or cancel.", awaited, null, null);
         }
@@ -221,6 +269,14 @@ public record Standing(
         Instant handled = request.handledBy().get(answer.service());
         if (handled == null) {
             return onItsWay(request, answer.service(), all, now);
+        }
+        if (order.awaitsPayer() && order.replaced()) {
+            return new Standing(
+                    Reason.PROVIDER,
+                    "Waiting for the provider to close the payment page, because a newer order has the same reference.",
+                    all,
+                    null,
+                    null);
         }
         if (order.awaitsPayer()) {
             return new Standing(Reason.PAYER, "Waiting for the payer to pay.", all, null, null);

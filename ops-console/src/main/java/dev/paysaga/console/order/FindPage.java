@@ -34,7 +34,7 @@ import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.view.RedirectView;
 
 /**
- * One field for any number: of an order or a refund, a payer's account or e-mail address, or the id of an order, event, work order or
+ * One field for any number: of an order or a refund, a shop's reference, a payer's account or e-mail address, or the id of an order, event, work order or
  * parked event. The ids of a card's provider work, too. A single exact match opens at once.
  *
  * <p>An e-mail address can be erased, so it must reach no URL, log or table.
@@ -91,8 +91,7 @@ public class FindPage {
         value(reader.search(text.numbers(), ids), missing)
                 .ifPresentOrElse(
                         page -> page.orders()
-                                .forEach(order -> (ids.contains(order.orderId())
-                                                        || text.names().contains(order.outTradeNo())
+                                .forEach(order -> (ids.contains(order.orderId()) || order.isNamed(text.names())
                                                 ? exact
                                                 : similar)
                                         .put(order.orderId(), order.listed())),

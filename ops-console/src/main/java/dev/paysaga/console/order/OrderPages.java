@@ -245,7 +245,9 @@ public class OrderPages {
                 count(item.refunds(), REFUND_SUSPENDED),
                 order.payment() != null,
                 order.awaitsPayer(),
-                order.processing());
+                order.processing(),
+                order.waitsFor() != null,
+                order.replaced());
         List<Open> parked = parkedEvents.stream()
                 .filter(row -> row.item().status().equals("PARKED"))
                 .map(row -> new Open(

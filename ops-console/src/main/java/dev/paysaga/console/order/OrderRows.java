@@ -24,7 +24,11 @@ public record OrderRows(
         List<Decisions> decisions,
         boolean complete) {
 
-    /** @param payment null for a wallet order */
+    /**
+     * @param payment null for a wallet order
+     * @param waitsFor the earlier order with its reference; null once this one has started
+     * @param replaced whether a newer order wants its payment page closed
+     */
     public record Order(
             String merchantId,
             String outTradeNo,
@@ -48,7 +52,10 @@ public record OrderRows(
             List<Capture> captures,
             @Nullable Map<String, String> metadata,
             @Nullable BalanceFacts balanceFacts,
-            @Nullable Long chargedBack) {}
+            @Nullable Long chargedBack,
+            @Nullable String reference,
+            @Nullable UUID waitsFor,
+            boolean replaced) {}
 
     /** As in PaymentBalanceChanged. */
     public record BalanceFacts(long taken, long refunded, long paidElsewhere, long promised, long unintended) {

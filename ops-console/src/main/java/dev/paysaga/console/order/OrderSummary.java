@@ -22,9 +22,15 @@ public record OrderSummary(
         boolean atRisk,
         boolean disputed,
         Instant updatedAt,
-        @Nullable Long approvalLimit) {
+        @Nullable Long approvalLimit,
+        @Nullable String reference) {
 
     record Page(List<OrderSummary> orders) {}
+
+    /** Whether one of these names is its number or its reference. */
+    boolean isNamed(List<String> names) {
+        return names.contains(outTradeNo) || reference != null && names.contains(reference);
+    }
 
     SeenOrder listed() {
         return new SeenOrder(

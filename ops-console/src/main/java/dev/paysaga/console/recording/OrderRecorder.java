@@ -3,6 +3,7 @@ package dev.paysaga.console.recording;
 import dev.paysaga.events.OrderDisputed;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderQueued;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderReviewed;
 import dev.paysaga.events.PaymentSaga;
@@ -40,11 +41,15 @@ class OrderRecorder {
 
     private static final List<String> TOPICS = List.of(Topics.ORDER_EVENTS, Topics.ORDER_COMPENSATIONS);
     private static final String PLACED = "OrderPlaced";
+    private static final String QUEUED = "OrderQueued";
     private static final String REFUND_REQUESTED = "RefundRequested";
     private static final Set<String> WITH_TOTAL = Set.of("OrderPaid", "OrderRefunded");
 
     /** These do not change the state of their order, so they must not make a settled order look unsettled. */
     private static final Set<String> RISKS = Set.of("OrderDisputed", "OrderReviewed");
+
+    /** Nor do these, and a list shows nothing of them. */
+    private static final Set<String> UNLISTED = Set.of("OrderBalanceChanged", "PageClosureRequested");
 
     /** W3C Trace Context, section 3.2. A trace id of zeros is invalid. Only sampled traces, whose flags are odd, reach a viewer. */
     private static final Pattern TRACEPARENT =
@@ -96,7 +101,7 @@ class OrderRecorder {
     /** What an event tells about its order; null if it is not about one. */
     static @Nullable SeenOrder read(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {
         PublishedEvent event = PublishedEvent.of(record);
-        if (event == null || RISKS.contains(event.type()) || event.type().equals("OrderBalanceChanged")) {
+        if (event == null || RISKS.contains(event.type()) || UNLISTED.contains(event.type())) {
             return null;
         }
         if (event.type().equals(PLACED) && decode(record, wire) instanceof OrderPlaced placed) {
@@ -107,6 +112,18 @@ class OrderRecorder {
                             placed.getPayerAccountId(),
                             placed.getCurrency(),
                             placed.getAmount(),
+                            event.type(),
+                            event.time())
+                    .with(traceId(record), null, null);
+        }
+        if (event.type().equals(QUEUED) && decode(record, wire) instanceof OrderQueued queued) {
+            return new SeenOrder(
+                            queued.getOrderId(),
+                            queued.getMerchantId(),
+                            queued.getOutTradeNo(),
+                            queued.getPayerAccountId(),
+                            queued.getCurrency(),
+                            queued.getAmount(),
                             event.type(),
                             event.time())
                     .with(traceId(record), null, null);

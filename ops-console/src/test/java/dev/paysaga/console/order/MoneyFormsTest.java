@@ -47,7 +47,10 @@ class MoneyFormsTest {
                 List.of(),
                 null,
                 null,
-                null);
+                null,
+                null,
+                null,
+                false);
         var rows = new OrderRows(
                 List.of(paid),
                 List.of(),

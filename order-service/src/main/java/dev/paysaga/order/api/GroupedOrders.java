@@ -21,7 +21,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Places valid orders with new keys and numbers in groups. All other requests go to {@link OrderApi#place}. */
+/** Places valid orders with new keys and numbers, and without a reference, in groups. All other requests go to {@link OrderApi#place}. */
 @Component
 final class GroupedOrders implements GroupedPost<GroupedOrders.Request> {
 
@@ -51,11 +51,15 @@ final class GroupedOrders implements GroupedPost<GroupedOrders.Request> {
 
     @Override
     public Optional<Request> read(byte[] body) {
-        return Caller.current().map(caller -> {
+        return Caller.current().flatMap(caller -> {
             Terms terms = OrderProblems.requireValid(
                     validator.validate(json.readValue(body, OrderRequest.class), access.placingMerchant(caller)));
+            if (terms.reference() != null) {
+                return Optional.empty();
+            }
             Draft draft = service.draft(terms, caller.actor());
-            return new Request(draft, OrderView.location(draft.order().orderId()));
+            return Optional.of(
+                    new Request(draft, OrderView.location(draft.order().orderId())));
         });
     }
 

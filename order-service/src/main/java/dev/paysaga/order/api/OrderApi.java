@@ -16,12 +16,16 @@ import dev.paysaga.saga.openapi.ApiOperation;
 import dev.paysaga.saga.ops.ApprovalRequired;
 import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.InvalidRequest;
+import dev.paysaga.saga.web.Problem;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -69,7 +73,10 @@ class OrderApi {
                 "payment.timeoutSeconds",
                 "payment.cancelUrl",
                 "payment.locale",
+                "payment.description",
                 "metadata",
+                "reference",
+                "lines",
                 "lines.kind",
                 "lines.description"
             },
@@ -77,7 +84,7 @@ class OrderApi {
                     + " A card order gets 202 as soon as it has a nextAction, or is PROCESSING")
     ResponseEntity<OrderView> place(@RequestBody OrderRequest request, Caller caller) {
         Terms terms = OrderProblems.requireValid(validator.validate(request, access.placingMerchant(caller)));
-        return switch (service.place(terms, caller.actor())) {
+        return switch (place(terms, caller)) {
             case Outcome.Accepted(var decision) ->
                 accepted(existing(decision.order().orderId(), terms.merchantId()));
             case Outcome.Repeated(var order) -> accepted(existing(order.orderId(), terms.merchantId()));
@@ -85,12 +92,26 @@ class OrderApi {
         };
     }
 
+    private Outcome place(Terms terms, Caller caller) {
+        try {
+            return service.place(terms, caller.actor());
+        } catch (OptimisticLockingFailureException sameNumber) {
+            throw Problem.of(
+                            HttpStatus.SERVICE_UNAVAILABLE,
+                            "unavailable",
+                            "Another request with this outTradeNo was in progress. Retry with the same Idempotency-Key.")
+                    .withHeader(HttpHeaders.RETRY_AFTER, "1");
+        }
+    }
+
     @PostMapping("/{orderId}/cancel")
     @PreAuthorize(OrderAccess.MAY_CHANGE)
     @ApiOperation(
             value = "Cancels an order that is not confirmed yet",
             successStatus = 202,
-            problems = {ApprovalRequired.PROBLEM, "409 order-not-cancelable"})
+            problems = {ApprovalRequired.PROBLEM, "409 order-not-cancelable"},
+            headers =
+                    "Prefer: wait=N waits up to N seconds, at most 30, until the order is CANCELED. The status stays 202")
     ResponseEntity<OrderView> cancel(@PathVariable UUID orderId, Caller caller) {
         String merchant = access.merchant(orderId, caller);
         return access.executeOrPropose(
@@ -102,7 +123,7 @@ class OrderApi {
     @PostMapping("/{orderId}/captures")
     @PreAuthorize(OrderAccess.MAY_CHANGE)
     @ApiOperation(
-            value = "Captures all or some lines of an AUTHORIZED card order, and releases the rest",
+            value = "Captures an AUTHORIZED card order in full, by lines or by amount, and releases the rest",
             successStatus = 202,
             problems = {
                 ApprovalRequired.PROBLEM,
@@ -110,7 +131,10 @@ class OrderApi {
                 "409 capture-no-conflict",
                 "422 capture-lines-invalid"
             },
-            optional = {"lines", "lines.unitPrice", "lines.quantity", "lines.amount"})
+            optional = {"lines", "lines.unitPrice", "lines.quantity", "lines.amount", "amount"},
+            headers =
+                    "Prefer: wait=N waits up to N seconds, at most 30, until the order is paid or the capture has failed."
+                            + " The status stays 202")
     ResponseEntity<OrderView> capture(@PathVariable UUID orderId, @RequestBody CaptureRequest request, Caller caller) {
         String merchant = access.merchant(orderId, caller);
         CaptureTerms terms = OrderProblems.requireValid(request.validate());
@@ -147,6 +171,7 @@ class OrderApi {
      * The caller's orders, newest first.
      *
      * @param outTradeNo only the order with this number
+     * @param reference only the orders with this reference
      * @param status only orders in this state
      * @param after the {@code next} of the page before
      * @param limit the highest number of orders, up to 100
@@ -156,6 +181,7 @@ class OrderApi {
     @ApiOperation("Lists orders, newest first; pass next as after to continue")
     OrderView.Page list(
             @RequestParam(required = false) @Nullable String outTradeNo,
+            @RequestParam(required = false) @Nullable String reference,
             @RequestParam(required = false) @Nullable String status,
             @RequestParam(required = false) @Nullable UUID after,
             @RequestParam(defaultValue = "20") int limit,
@@ -163,15 +189,18 @@ class OrderApi {
         String merchant = caller.merchant();
         @Nullable OrderStatus only = status == null ? null : status(status);
         InvalidRequest.checkLimit(limit, LONGEST_PAGE);
+        @Nullable String basket = reference == null ? null : Names.normalized(reference);
         if (outTradeNo != null) {
             return new OrderView.Page(
                     queries.find(Names.normalized(outTradeNo), merchant).stream()
                             .filter(order -> only == null || order.status() == only)
+                            .filter(order -> basket == null
+                                    || basket.equals(order.terms().reference()))
                             .map(OrderView::of)
                             .toList(),
                     null);
         }
-        List<OrderView> oneMore = queries.list(merchant, only, after, limit + 1).stream()
+        List<OrderView> oneMore = queries.list(merchant, only, basket, after, limit + 1).stream()
                 .map(OrderView::of)
                 .toList();
         return oneMore.size() <= limit

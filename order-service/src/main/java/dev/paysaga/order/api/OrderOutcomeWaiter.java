@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.event.ContextClosedEvent;
@@ -20,7 +23,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets requests wait until their orders are confirmed or canceled, on any replica. One query serves all waiting requests, and
+ * Lets requests wait until their orders are decided or changed, on any replica. One query serves all requests of a kind, and
  * there are no queries while none waits.
  */
 @Component
@@ -34,10 +37,13 @@ final class OrderOutcomeWaiter {
     private final OrderQueries queries;
 
     /** The waiting requests with their orders. Several requests may wait for one order. */
-    private final Map<CompletableFuture<Void>, UUID> waiting = new ConcurrentHashMap<>();
+    private final Map<CompletableFuture<Boolean>, Wait> waiting = new ConcurrentHashMap<>();
 
     private final AtomicBoolean polling = new AtomicBoolean();
     private volatile boolean stopping;
+
+    /** @param version ends the wait once the order has another; null to wait for its outcome */
+    private record Wait(UUID orderId, @Nullable Integer version) {}
 
     OrderOutcomeWaiter(OrderQueries queries) {
         this.queries = queries;
@@ -47,24 +53,33 @@ final class OrderOutcomeWaiter {
     @EventListener(ContextClosedEvent.class)
     void stop() {
         stopping = true;
-        waiting.keySet().forEach(request -> request.complete(null));
+        waiting.keySet().forEach(request -> request.complete(false));
     }
 
-    /**
-     * Returns when the order is confirmed, is canceled or needs an action, after the time-out, or when the service stops.
-     *
-     * @throws InterruptedException if the service stops
-     */
-    void await(UUID orderId, Duration timeout) throws InterruptedException {
-        var request = new CompletableFuture<Void>();
-        waiting.put(request, orderId);
+    /** Returns when the order is confirmed, is canceled or needs an action, after the time-out, or when the service stops. */
+    void await(UUID orderId, Duration timeout) {
+        await(new Wait(orderId, null), timeout);
+    }
+
+    /** @return whether the order has left this version in time */
+    boolean awaitChange(UUID orderId, int version, Duration timeout) {
+        return await(new Wait(orderId, version), timeout);
+    }
+
+    private boolean await(Wait wait, Duration timeout) {
+        var request = new CompletableFuture<Boolean>();
+        waiting.put(request, wait);
         try {
-            if (!stopping) {
-                startPolling();
-                request.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (stopping) {
+                return false;
             }
+            startPolling();
+            return request.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException undecided) {
-            // The caller reads the present state in any case.
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         } finally {
             waiting.remove(request);
         }
@@ -85,10 +100,16 @@ final class OrderOutcomeWaiter {
 
     private void poll() {
         try {
-            Set<UUID> decided = queries.decidedOrActionable(Set.copyOf(waiting.values()));
-            waiting.forEach((request, orderId) -> {
-                if (decided.contains(orderId)) {
-                    request.complete(null);
+            Map<CompletableFuture<Boolean>, Wait> all = Map.copyOf(waiting);
+            Set<UUID> placed = orderIds(all, wait -> wait.version() == null);
+            Set<UUID> changing = orderIds(all, wait -> wait.version() != null);
+            Set<UUID> decided = placed.isEmpty() ? Set.of() : queries.decidedOrActionable(placed);
+            Map<UUID, Integer> versions = changing.isEmpty() ? Map.of() : queries.versions(changing);
+            all.forEach((request, wait) -> {
+                if (wait.version() instanceof Integer seen
+                        ? !seen.equals(versions.get(wait.orderId()))
+                        : decided.contains(wait.orderId())) {
+                    request.complete(true);
                 }
             });
         } catch (DataAccessException e) {
@@ -97,5 +118,9 @@ final class OrderOutcomeWaiter {
                     waiting.size(),
                     e.toString());
         }
+    }
+
+    private static Set<UUID> orderIds(Map<?, Wait> waits, Predicate<Wait> kind) {
+        return waits.values().stream().filter(kind).map(Wait::orderId).collect(Collectors.toSet());
     }
 }

@@ -57,14 +57,15 @@ class OrderSearchApi {
             boolean atRisk,
             boolean disputed,
             Instant updatedAt,
-            @Nullable Long approvalLimit) {}
+            @Nullable Long approvalLimit,
+            @Nullable String reference) {}
 
     record OrderSummaries(List<OrderSummary> orders) {}
 
     @PostMapping("/v1/order-searches")
     @PreAuthorize("hasAnyAuthority('SCOPE_ops', 'SCOPE_ops:read')")
     @ApiOperation(
-            value = "Finds the newest 100 orders that have one of these numbers or ids",
+            value = "Finds the newest 100 orders that have one of these numbers, references or ids",
             optional = {"outTradeNos", "orderIds"},
             idempotencyKey = false)
     OrderSummaries search(@RequestBody OrderSearch search) {
@@ -100,6 +101,7 @@ class OrderSearchApi {
                 order.atRisk(),
                 stored.risk().disputed(),
                 order.updatedAt(),
-                limits.byUnit().isEmpty() ? null : limits.byUnit().getOrDefault(order.currency(), 0L));
+                limits.byUnit().isEmpty() ? null : limits.byUnit().getOrDefault(order.currency(), 0L),
+                order.reference());
     }
 }

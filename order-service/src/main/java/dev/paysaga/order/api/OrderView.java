@@ -8,10 +8,13 @@ import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.Capture;
+import dev.paysaga.order.domain.CardProgress;
+import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Risk;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.HistoryEntry;
 import dev.paysaga.order.store.StoredOrder;
+import dev.paysaga.saga.openapi.OneOf;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import dev.paysaga.saga.web.Addresses;
@@ -33,18 +36,19 @@ import org.jspecify.annotations.Nullable;
  * @param lines one for each product and price
  * @param version grows with each change
  * @param payment null for a wallet order
- * @param nextAction null unless the payer can pay now
+ * @param nextAction null unless the payer can pay now, or has to follow instructions
  * @param capturedAmount what the payer was charged, in minor units; 0 until then, and for a canceled order
  * @param captureBefore when the card authorization expires; null if that is not known
  * @param atRisk whether a fraud review or a dispute speaks against shipping
  * @param review the provider's latest fraud review; null if there is none
  * @param payerBalance also of a canceled order
+ * @param paidOrderId with the reason ALREADY_PAID, the order that has the payer's money
  */
 record OrderView(
         UUID orderId,
         String merchantId,
         String outTradeNo,
-        String status,
+        @OneOf(value = OrderStatus.class, except = "UNSEEN") String status,
         @Nullable String reason,
         @Nullable String detail,
         String currency,
@@ -63,7 +67,11 @@ record OrderView(
         boolean atRisk,
         @Nullable ReviewView review,
         List<DisputeView> disputes,
-        PayerBalance payerBalance) {
+        PayerBalance payerBalance,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reference,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID paidOrderId) {
 
     /** As {@link dev.paysaga.events.PayerBalance}. */
     record PayerBalance(long taken, long returned, long owedToPayer) {
@@ -101,30 +109,49 @@ record OrderView(
             String cancelUrl,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String locale) {
+            String locale,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String description) {
 
         static @Nullable CardTerms of(Terms terms) {
             var p = terms.payment();
             return p == null
                     ? null
                     : new CardTerms(
-                            p.method(), p.returnUrl(), p.capture(), p.timeoutSeconds(), p.cancelUrl(), p.locale());
+                            p.method(),
+                            p.returnUrl(),
+                            p.capture(),
+                            p.timeoutSeconds(),
+                            p.cancelUrl(),
+                            p.locale(),
+                            p.description());
         }
     }
 
     /** Where to send the payer's browser. */
-    record NextAction(String type, String url, Instant expiresAt) {
+    record NextAction(@OneOf(Type.class) String type, String url, Instant expiresAt) {
+
+        enum Type {
+            /** The payment page. */
+            REDIRECT,
+            /** A voucher to pay, or a bank account to verify. */
+            INSTRUCTIONS
+        }
 
         static @Nullable NextAction of(StoredOrder order) {
+            if (order.card().instructions() instanceof CardProgress.Instructions(String url, Instant expiresAt)) {
+                return new NextAction(Type.INSTRUCTIONS.name(), url, expiresAt);
+            }
             String url = order.card().actionUrl();
             Instant expiresAt = order.actionExpiresAt();
-            return url == null || expiresAt == null ? null : new NextAction("REDIRECT", url, expiresAt);
+            return url == null || expiresAt == null ? null : new NextAction(Type.REDIRECT.name(), url, expiresAt);
         }
     }
 
     record CaptureView(
             String captureNo,
-            String status,
+            @OneOf(Capture.Status.class) String status,
             long amount,
             List<Line> lines,
             @Nullable String failure) {
@@ -171,6 +198,7 @@ record OrderView(
     static OrderView of(StoredOrder order) {
         Terms terms = order.terms();
         @Nullable String reason = order.reason();
+        @Nullable UUID paidOrderId = order.attempt().paidOrderId(reason);
         return new OrderView(
                 order.orderId(),
                 terms.merchantId(),
@@ -179,7 +207,10 @@ record OrderView(
                 reason,
                 reason == null
                         ? null
-                        : Cancellation.describe(reason, order.shortSku(), terms.payerAccountId(), terms.currency()),
+                        : paidOrderId != null
+                                ? Cancellation.alreadyPaid(paidOrderId)
+                                : Cancellation.describe(
+                                        reason, order.shortSku(), terms.payerAccountId(), terms.currency()),
                 terms.currency(),
                 terms.amount(),
                 order.refundedAmount(),
@@ -196,7 +227,9 @@ record OrderView(
                 order.risk().atRisk(),
                 ReviewView.of(order.risk().review()),
                 order.risk().disputes().stream().map(DisputeView::of).toList(),
-                PayerBalance.of(order.balance()));
+                PayerBalance.of(order.balance()),
+                terms.reference(),
+                paidOrderId);
     }
 
     /** The address of an order, for {@code Location}. */

@@ -22,7 +22,6 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -30,12 +29,14 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@code Prefer: wait=N} (RFC 7240, 4.3) for {@code POST /v1/orders}: delays the answer until the order is confirmed or
  * canceled, and answers the outcome. It runs before the filter of the Idempotency-Key, which stores the 202. So a repeated
- * request waits as well, and gets the present state. A card order gets 202 once it waits for the payer or the merchant.
+ * request waits as well, and gets the present state. A card order gets 202 once it waits for the payer or the merchant. A
+ * cancellation, capture or refund keeps its 202, and gets the body that {@link AwaitedChanges} has waited for.
  */
 @Component
 @Order(FilterOrder.BODY_LIMIT - 5)
@@ -53,13 +54,20 @@ final class PreferWaitFilter extends OncePerRequestFilter {
             Pattern.compile("(?i)(?:^|[,;])\\s*wait\\s*=\\s*\"?(\\d{1,9})\"?\\s*(?=$|[,;])");
 
     private final OrderOutcomeWaiter outcomes;
+    private final AwaitedChanges changes;
     private final OrderQueries queries;
     private final ProblemWriter problems;
     private final JsonMapper json;
     private final Semaphore permits = new Semaphore(MOST_WAITING);
 
-    PreferWaitFilter(OrderOutcomeWaiter outcomes, OrderQueries queries, ProblemWriter problems, JsonMapper json) {
+    PreferWaitFilter(
+            OrderOutcomeWaiter outcomes,
+            AwaitedChanges changes,
+            OrderQueries queries,
+            ProblemWriter problems,
+            JsonMapper json) {
         this.outcomes = outcomes;
+        this.changes = changes;
         this.queries = queries;
         this.problems = problems;
         this.json = json;
@@ -69,7 +77,11 @@ final class PreferWaitFilter extends OncePerRequestFilter {
     protected boolean shouldNotFilter(HttpServletRequest request) {
         return request.getHeader(PREFER) == null
                 || !request.getMethod().equals("POST")
-                || !Addresses.pathWithin(request).value().equals(PATH);
+                || !(path(request).equals(PATH) || AwaitedChanges.covers(path(request)));
+    }
+
+    private static String path(HttpServletRequest request) {
+        return Addresses.pathWithin(request).value();
     }
 
     @Override
@@ -82,56 +94,62 @@ final class PreferWaitFilter extends OncePerRequestFilter {
         }
         var held = new ContentCachingResponseWrapper(response);
         chain.doFilter(request, held);
-        UUID orderId = held.getStatus() == HttpStatus.ACCEPTED.value() ? orderId(held) : null;
-        if (orderId != null && permits.tryAcquire()) {
-            response.setHeader(PREFERENCE_APPLIED, "wait=" + seconds.get());
-            StoredOrder order;
-            try {
-                ConcurrencyLimitFilter.releasePermit(request);
-                order = await(orderId, Duration.ofSeconds(seconds.get()));
-            } finally {
-                permits.release();
-            }
-            boolean undecided = order.status().isUndecided();
-            if (!undecided || order.terms().isCard()) {
-                held.resetBuffer();
-                answer(OrderView.of(order), undecided ? HttpStatus.ACCEPTED : HttpStatus.CREATED, response);
-                return;
-            }
+        if (held.getStatus() != HttpStatus.ACCEPTED.value() || !permits.tryAcquire()) {
+            held.copyBodyToResponse();
+            return;
         }
-        held.copyBodyToResponse();
+        response.setHeader(PREFERENCE_APPLIED, "wait=" + seconds.get());
+        Duration atMost = Duration.ofSeconds(seconds.get());
+        JsonNode accepted = json.readTree(held.getContentAsByteArray());
+        Object view;
+        try {
+            ConcurrencyLimitFilter.releasePermit(request);
+            view = path(request).equals(PATH)
+                    ? await(UUID.fromString(accepted.path("orderId").asString()), atMost)
+                    : changes.await(path(request), accepted, atMost).orElseThrow(PreferWaitFilter::lost);
+        } finally {
+            permits.release();
+        }
+        if (!(view instanceof StoredOrder order)) {
+            write(view, HttpStatus.ACCEPTED, response);
+        } else if (order.reason() instanceof String reason) {
+            problems.write(problem(OrderView.of(order), reason), response);
+        } else if (!order.status().isUndecided()) {
+            write(OrderView.of(order), HttpStatus.CREATED, response);
+        } else if (order.terms().isCard()) {
+            write(OrderView.of(order), HttpStatus.ACCEPTED, response);
+        } else {
+            held.copyBodyToResponse();
+        }
     }
 
     private StoredOrder await(UUID orderId, Duration atMost) {
-        try {
-            outcomes.await(orderId, atMost);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return queries.find(orderId)
-                .orElseThrow(() -> Problem.of(
-                                HttpStatus.SERVICE_UNAVAILABLE,
-                                "unavailable",
-                                "The database failed over while this request waited. Retry with the same Idempotency-Key.")
-                        .withHeader(HttpHeaders.RETRY_AFTER, "1"));
+        outcomes.await(orderId, atMost);
+        return queries.find(orderId).orElseThrow(PreferWaitFilter::lost);
     }
 
-    private void answer(OrderView order, HttpStatus success, HttpServletResponse response) throws IOException {
-        if (order.reason() == null) {
-            response.setStatus(success.value());
-            response.setContentType(MediaType.APPLICATION_JSON_VALUE);
-            byte[] body = json.writeValueAsBytes(order);
-            response.setContentLength(body.length);
-            response.getOutputStream().write(body);
-        } else {
-            problems.write(problem(order, order.reason()), response);
-        }
+    private static Problem lost() {
+        return Problem.of(
+                        HttpStatus.SERVICE_UNAVAILABLE,
+                        "unavailable",
+                        "The database failed over while this request waited. Retry with the same Idempotency-Key.")
+                .withHeader(HttpHeaders.RETRY_AFTER, "1");
+    }
+
+    private void write(Object view, HttpStatus status, HttpServletResponse response) throws IOException {
+        response.setStatus(status.value());
+        response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+        byte[] body = json.writeValueAsBytes(view);
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
     }
 
     private static Problem problem(OrderView order, String reason) {
         String detail = Objects.requireNonNull(order.detail()) + " This is the final outcome of order "
                 + order.outTradeNo() + ", placed at " + order.createdAt().truncatedTo(ChronoUnit.SECONDS)
-                + (reason.equals(Cancellation.ALREADY_PAID) ? "." : ". To try again, use a new outTradeNo.");
+                + (reason.equals(Cancellation.ALREADY_PAID) || reason.equals(Cancellation.REPLACED)
+                        ? "."
+                        : ". To try again, use a new outTradeNo.");
         Problem problem = switch (reason) {
             case "OUT_OF_STOCK", "UNKNOWN_SKU" -> Problem.of(HttpStatus.CONFLICT, "out-of-stock", detail);
             case "INSUFFICIENT_FUNDS",
@@ -148,6 +166,9 @@ final class PreferWaitFilter extends OncePerRequestFilter {
                 Problem.of(HttpStatus.PAYMENT_REQUIRED, "payment-declined", "The payment was declined. " + detail);
             default -> Problem.of(HttpStatus.CONFLICT, "order-canceled", detail);
         };
+        if (order.paidOrderId() instanceof UUID paid) {
+            problem = problem.with("paidOrderId", paid);
+        }
         return problem.with("orderId", order.orderId())
                 .with("reason", reason)
                 .withHeader(
@@ -159,10 +180,5 @@ final class PreferWaitFilter extends OncePerRequestFilter {
     private static Optional<Integer> seconds(HttpServletRequest request) {
         Matcher wait = WAIT.matcher(String.join(",", Collections.list(request.getHeaders(PREFER))));
         return wait.find() ? Optional.of(Math.min(LONGEST_SECONDS, Integer.parseInt(wait.group(1)))) : Optional.empty();
-    }
-
-    private static @Nullable UUID orderId(HttpServletResponse accepted) {
-        String location = accepted.getHeader(HttpHeaders.LOCATION);
-        return location == null ? null : UUID.fromString(location.substring(location.lastIndexOf('/') + 1));
     }
 }

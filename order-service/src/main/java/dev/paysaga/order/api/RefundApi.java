@@ -53,7 +53,9 @@ class RefundApi {
                 "422 restock-exceeds-committed",
                 "422 too-many-refunds"
             },
-            optional = {"reason", "restock", "alreadyReturned"})
+            optional = {"reason", "restock", "alreadyReturned"},
+            headers =
+                    "Prefer: wait=N waits up to N seconds, at most 30, until the refund is no longer REQUESTED. The status stays 202")
     ResponseEntity<RefundView> request(@PathVariable UUID orderId, @RequestBody RefundRequest request, Caller caller) {
         String merchant = access.merchant(orderId, caller);
         RefundTerms terms = OrderProblems.requireValid(request.validate());
@@ -83,11 +85,18 @@ class RefundApi {
     }
 
     /** Takes the number as a parameter: servers and proxies refuse or change paths with an encoded slash or per cent sign. */
-    @GetMapping
+    @GetMapping(params = "refundNo")
     @ApiOperation("Reads a refund, with refundNo in the query")
     @PreAuthorize("hasAuthority('SCOPE_orders:read')")
     RefundView findNamed(@PathVariable UUID orderId, @RequestParam String refundNo, Caller caller) {
         return find(orderId, refundNo, caller);
+    }
+
+    @GetMapping
+    @ApiOperation("Lists the refunds of the order, oldest first, without refundNo")
+    @PreAuthorize("hasAuthority('SCOPE_orders:read')")
+    RefundListApi.RefundList list(@PathVariable UUID orderId, Caller caller) {
+        return RefundListApi.RefundList.of(orderId, caller, queries);
     }
 
     private RefundView existing(UUID orderId, String refundNo, String merchant) {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists refunds at a path of its own: clients of {@code GET /v1/orders/{orderId}/refunds} expect a single refund. */
+/** Lists the refunds of an order, like {@code GET /v1/orders/{orderId}/refunds}. */
 @RestController
 class RefundListApi {
 
@@ -21,17 +21,22 @@ class RefundListApi {
     }
 
     /** Not paged, because an order has a limited number of refunds. */
-    record RefundList(List<RefundView> refunds) {}
+    record RefundList(List<RefundView> refunds) {
+
+        static RefundList of(UUID orderId, Caller caller, OrderQueries queries) {
+            if (queries.find(orderId, caller.merchant()).isEmpty()) {
+                throw OrderProblems.noSuchOrder(orderId);
+            }
+            return new RefundList(queries.refunds(orderId, caller.merchant()).stream()
+                    .map(RefundView::of)
+                    .toList());
+        }
+    }
 
     @GetMapping("/v1/refunds")
     @ApiOperation(value = "Lists the refunds of an order, oldest first", problems = "404 not-found")
     @PreAuthorize("hasAuthority('SCOPE_orders:read')")
     RefundList list(@RequestParam UUID orderId, Caller caller) {
-        if (queries.find(orderId, caller.merchant()).isEmpty()) {
-            throw OrderProblems.noSuchOrder(orderId);
-        }
-        return new RefundList(queries.refunds(orderId, caller.merchant()).stream()
-                .map(RefundView::of)
-                .toList());
+        return RefundList.of(orderId, caller, queries);
     }
 }

@@ -1,8 +1,10 @@
 package dev.paysaga.order.api;
 
 import dev.paysaga.order.domain.Refund;
+import dev.paysaga.order.domain.RefundStatus;
 import dev.paysaga.order.store.LinesJson.Restock;
 import dev.paysaga.order.store.StoredRefund;
+import dev.paysaga.saga.openapi.OneOf;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 record RefundView(
         UUID orderId,
         String refundNo,
+
+        @OneOf(value = RefundStatus.class, except = "UNSEEN")
         String status,
+
         String currency,
         long amount,
         @Nullable String reason,

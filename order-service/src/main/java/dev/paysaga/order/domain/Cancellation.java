@@ -1,11 +1,14 @@
 package dev.paysaga.order.domain;
 
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Describes to the merchant why an order was canceled, and names what was missing. */
 public final class Cancellation {
 
     public static final String ALREADY_PAID = "ALREADY_PAID";
+
+    public static final String REPLACED = "REPLACED";
 
     private Cancellation() {}
 
@@ -32,7 +35,10 @@ public final class Cancellation {
             case "PROVIDER_REFUSED" -> "The payment provider refused to start the payment.";
             case "PAYMENT_ABANDONED" -> "An operator ended the payment, because the provider reported a different one.";
             case ALREADY_PAID ->
-                "The payer has already paid an order with this number, which a restore has lost. Do not charge the payer again.";
+                "The payer has already paid an order with this number or reference, which a restore has lost. Do not charge the payer again.";
+            case REPLACED -> "A newer order with the same reference has replaced this one.";
+            case "PAYMENT_UNDECIDED" ->
+                "A restore may have lost a payment with this reference, and the provider has not confirmed that it is unpaid.";
             case "PAYMENT_TIMED_OUT" -> "The payer did not pay in time.";
             case CardProgress.PAYMENT_FAILED -> "The payment failed after it had been processing.";
             case "AUTHORIZATION_EXPIRED" -> "The card authorization expired before it was captured.";
@@ -42,6 +48,12 @@ public final class Cancellation {
             case "CANCELED_BY_MERCHANT" -> "The merchant, or an operator on its behalf, canceled the order.";
             default -> "The order was canceled.";
         };
+    }
+
+    /** Describes {@link #ALREADY_PAID} if the paid order is known. */
+    public static String alreadyPaid(UUID paidOrderId) {
+        return "Order " + paidOrderId
+                + " has the same reference, and the payer has paid it or is paying it. Do not charge the payer again.";
     }
 
     private static String product(@Nullable String sku) {

@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
  * What a merchant wants to capture. Nothing is prorated, and omissions favor the payer: a charge that is not named is not captured,
  * and a discount that is not named applies in full.
  *
- * @param parts empty for the whole order
+ * @param parts empty for the whole order, or with an amount
+ * @param amount in minor units, for an order without stocked lines; null to capture lines
  */
-public record CaptureTerms(String captureNo, List<Part> parts) {
+public record CaptureTerms(
+        String captureNo, List<Part> parts, @Nullable Long amount) {
 
     /**
      * Selects the lines of one SKU: in full, or up to a quantity or an amount.
@@ -42,8 +44,15 @@ public record CaptureTerms(String captureNo, List<Part> parts) {
         parts = List.copyOf(parts);
     }
 
+    public CaptureTerms(String captureNo, List<Part> parts) {
+        this(captureNo, parts, null);
+    }
+
     /** The lines to capture, sorted as in the order. */
     Selection select(Terms order) {
+        if (amount != null && amount != order.amount()) {
+            return selectAmount(amount, order);
+        }
         if (parts.isEmpty()) {
             return new Selection(order.lines(), null);
         }
@@ -68,6 +77,29 @@ public record CaptureTerms(String captureNo, List<Part> parts) {
                                 + " after discounts. A capture must be above 0 and at most "
                                 + Amounts.format(order.amount(), order.currency())
                                 + ". Name a discount with an amount to apply a part of it.");
+    }
+
+    /** The amount is final, so no discount applies. It is spread over the charges from the first on. */
+    private static Selection selectAmount(long amount, Terms order) {
+        if (order.lines().stream().anyMatch(LineKind.STOCKED::matches)) {
+            return new Selection(
+                    List.of(), "The order has stocked lines, and an amount does not say which are sold. Send lines.");
+        }
+        if (!CardProgress.isCapturable(amount, order.amount())) {
+            return new Selection(
+                    List.of(),
+                    "A capture must be above 0 and at most " + Amounts.format(order.amount(), order.currency()) + ".");
+        }
+        List<OrderLine> charges =
+                order.lines().stream().filter(line -> line.getUnitPrice() > 0).toList();
+        var taken = new HashMap<OrderLine, OrderLine>();
+        takeAmount(amount, charges, taken);
+        return new Selection(
+                charges.stream()
+                        .map(line -> taken.getOrDefault(line, line))
+                        .filter(line -> line.getUnitPrice() > 0)
+                        .toList(),
+                null);
     }
 
     /**

@@ -15,13 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param captures in the order of their requests
  * @param capturedAmount in minor units; null until the order is confirmed
  * @param processing whether the order waits for a processing payment, which can take days: in PROCESSING, and maybe in CANCELING
+ * @param instructions null unless the order is PROCESSING and its payer has to act
  */
 public record CardProgress(
         @Nullable String actionUrl,
         @Nullable Instant captureBefore,
         List<Capture> captures,
         @Nullable Long capturedAmount,
-        boolean processing) {
+        boolean processing,
+        @Nullable Instructions instructions) {
+
+    /** The provider's page with a voucher to pay or a bank account to verify. */
+    public record Instructions(String url, Instant expiresAt) {}
 
     public static final CardProgress NONE = new CardProgress(null, null, List.of(), null);
 
@@ -41,7 +46,7 @@ public record CardProgress(
             @Nullable Instant captureBefore,
             List<Capture> captures,
             @Nullable Long capturedAmount) {
-        this(actionUrl, captureBefore, captures, capturedAmount, false);
+        this(actionUrl, captureBefore, captures, capturedAmount, false, null);
     }
 
     public Optional<Capture> capture(String captureNo) {
@@ -73,7 +78,11 @@ public record CardProgress(
 
     /** Withdraws the payment page. */
     CardProgress withProcessing(boolean undecided) {
-        return new CardProgress(null, captureBefore, captures, capturedAmount, undecided);
+        return new CardProgress(null, captureBefore, captures, capturedAmount, undecided, null);
+    }
+
+    CardProgress with(@Nullable Instructions next) {
+        return new CardProgress(actionUrl, captureBefore, captures, capturedAmount, processing, next);
     }
 
     CardProgress capturing(String captureNo, List<OrderLine> lines) {
@@ -89,7 +98,8 @@ public record CardProgress(
                 captureBefore,
                 settled(Capture.Status.FAILED, reason),
                 null,
-                processing && !reason.equals(PAYMENT_FAILED));
+                processing && !reason.equals(PAYMENT_FAILED),
+                null);
     }
 
     CardProgress captured(long amount) {
@@ -107,6 +117,7 @@ public record CardProgress(
     boolean fits(OrderStatus status, long total) {
         return (actionUrl == null || status == OrderStatus.STOCK_RESERVED)
                 && (processing == (status == OrderStatus.PROCESSING) || status == OrderStatus.CANCELING)
+                && (instructions == null || status == OrderStatus.PROCESSING)
                 && open().isPresent() == (status == OrderStatus.CAPTURING)
                 && (capturedAmount != null) == status.isConfirmed()
                 && (capturedAmount == null || isCapturable(capturedAmount, total));

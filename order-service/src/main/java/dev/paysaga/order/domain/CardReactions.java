@@ -17,8 +17,10 @@ import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDisputed;
 import dev.paysaga.events.PaymentProcessing;
 import dev.paysaga.events.PaymentReviewed;
+import java.time.Instant;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decisions in which card orders differ from wallet orders. The provider can refuse a capture, so the capture is their pivot.
@@ -53,7 +55,7 @@ import org.apache.avro.specific.SpecificRecord;
  *       otherwise all lines.
  *   <li>Never a cancellation: the provider may have captured the money.
  *   <li>CHECKOUT only. A PROCESSING order reacts like a STOCK_RESERVED one, but gets no payment page, and its deadline
- *       leads to SagaStuck.
+ *       leads to SagaStuck. A further PaymentProcessing replaces its instructions for the payer.
  *   <li>It extends the deadline of a CANCELING order, which has to wait for the provider's decision.
  * </ol>
  */
@@ -104,8 +106,9 @@ public final class CardReactions {
         requireCard(event, now);
         Reactions.requireSameMoney(event, event.getAmount(), event.getCurrency(), now);
         boolean isFirst = now.status().awaitsFunds() && now.card().actionUrl() == null;
-        return Decision.withoutEvents(
-                isFirst ? now.progressed(STOCK_RESERVED, CardProgress.awaitingPayer(event.getUrl())) : now);
+        return isFirst
+                ? References.closingPage(now.progressed(STOCK_RESERVED, CardProgress.awaitingPayer(event.getUrl())))
+                : Decision.withoutEvents(now);
     }
 
     static Decision processing(PaymentProcessing event, Order now) {
@@ -114,11 +117,12 @@ public final class CardReactions {
             throw Reactions.impossible(event, now);
         }
         Reactions.requireSameMoney(event, event.getAmount(), event.getCurrency(), now);
+        Order next = now.processing(instructions(event));
         if (!now.status().awaitsFunds()) {
-            return Decision.withoutEvents(now.processing());
+            return Decision.withoutEvents(next);
         }
         return Decision.of(
-                now.processing(),
+                next,
                 new OrderProcessing(
                         now.orderId(),
                         terms.merchantId(),
@@ -127,6 +131,13 @@ public final class CardReactions {
                         terms.amount(),
                         terms.notifyUrl(),
                         terms.eventMetadata()));
+    }
+
+    private static CardProgress.@Nullable Instructions instructions(PaymentProcessing event) {
+        return event.getInstructionsUrl() instanceof String url
+                        && event.getInstructionsExpireAt() instanceof Instant end
+                ? new CardProgress.Instructions(url, end)
+                : null;
     }
 
     /** The order must still await its funds, or be PROCESSING. */

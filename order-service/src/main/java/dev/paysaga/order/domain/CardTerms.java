@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutSeconds how long the payer has to pay; null for the configured default
  * @param cancelUrl where a payer who turns back is sent; null for the returnUrl
  * @param locale of the payment page, as a BCP 47 tag in its normal form; null for the browser's
+ * @param description what the payment page shows; null for the order's number
  */
 public record CardTerms(
         String method,
@@ -21,7 +22,8 @@ public record CardTerms(
         String capture,
         @Nullable Long timeoutSeconds,
         @Nullable String cancelUrl,
-        @Nullable String locale) {
+        @Nullable String locale,
+        @Nullable String description) {
 
     public static final String CARD = "CARD";
 
@@ -40,6 +42,17 @@ public record CardTerms(
         this(method, returnUrl, capture, timeoutSeconds, null, null);
     }
 
+    /** Without a description. */
+    public CardTerms(
+            String method,
+            String returnUrl,
+            String capture,
+            @Nullable Long timeoutSeconds,
+            @Nullable String cancelUrl,
+            @Nullable String locale) {
+        this(method, returnUrl, capture, timeoutSeconds, cancelUrl, locale, null);
+    }
+
     static @Nullable CardTerms of(@Nullable OrderPayment payment) {
         return payment == null
                 ? null
@@ -49,10 +62,11 @@ public record CardTerms(
                         requireNonNullElse(payment.getCapture(), AUTOMATIC),
                         payment.getTimeoutSeconds(),
                         payment.getCancelUrl(),
-                        payment.getLocale());
+                        payment.getLocale(),
+                        payment.getDescription());
     }
 
     OrderPayment toEvent() {
-        return new OrderPayment(method, returnUrl, capture, timeoutSeconds, cancelUrl, locale);
+        return new OrderPayment(method, returnUrl, capture, timeoutSeconds, cancelUrl, locale, description);
     }
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param card the progress of its card payment
  * @param risk the fraud review and disputes of its card payment
  * @param facts what else decides the balance of its card payment
+ * @param attempt its place among the orders with its reference
  */
 public record Order(
         UUID orderId,
@@ -41,7 +42,8 @@ public record Order(
         @Nullable String shortSku,
         CardProgress card,
         Risk risk,
-        BalanceFacts facts) {
+        BalanceFacts facts,
+        Attempt attempt) {
 
     private static final Set<Ack> COMPLETED = Set.of(Ack.STOCK_COMMITTED, Ack.PAYMENT_CAPTURED);
     private static final Set<Ack> UNDONE = Set.of(Ack.STOCK_RELEASED, Ack.PAYMENT_VOIDED);
@@ -67,10 +69,27 @@ public record Order(
                 ? card.fits(status, terms.amount())
                 : card.equals(CardProgress.NONE) && risk.equals(Risk.NONE) && !status.isCardOnly();
         boolean reasonFits = (reason != null) == status.isCanceling() && (shortSku == null || reason != null);
-        if (!acksFit || !refundsFit || !reasonFits || !cardFits || version < 1) {
+        boolean attemptFits = attempt.waitsFor() == null || status == OrderStatus.CREATED || status.isCanceling();
+        if (!acksFit || !refundsFit || !reasonFits || !cardFits || !attemptFits || version < 1) {
             throw new IllegalArgumentException("order " + orderId + " cannot be " + status + " with reason " + reason
                     + ", answers " + acks + ", refunds " + refunds + ", in version " + version);
         }
+    }
+
+    /** An order that neither waits for another nor is replaced. */
+    public Order(
+            UUID orderId,
+            Terms terms,
+            OrderStatus status,
+            @Nullable String reason,
+            Set<Ack> acks,
+            List<Refund> refunds,
+            int version,
+            @Nullable String shortSku,
+            CardProgress card,
+            Risk risk,
+            BalanceFacts facts) {
+        this(orderId, terms, status, reason, acks, refunds, version, shortSku, card, risk, facts, Attempt.NONE);
     }
 
     /** An order without card progress that is not canceled for a missing product. */
@@ -98,6 +117,15 @@ public record Order(
 
     static Order placed(UUID orderId, Terms terms) {
         return new Order(orderId, terms, OrderStatus.CREATED, null, Set.of(), List.of(), 1);
+    }
+
+    static Order queued(UUID orderId, Terms terms, UUID waitsFor) {
+        return placed(orderId, terms).with(new Attempt(waitsFor, false), 1);
+    }
+
+    /** Whether the order waits for an earlier one with its reference, and has not published OrderPlaced. */
+    public boolean isQueued() {
+        return status == OrderStatus.CREATED && attempt.waitsFor() != null;
     }
 
     /** What the payer is charged, in minor units: the total, unless a card was captured in part. */
@@ -176,10 +204,15 @@ public record Order(
         return become(next, reason, acks, refunds, progress);
     }
 
-    /** The order once its payment is known to be processing; the same order if that is known already, or no longer true. */
-    Order processing() {
-        if (status.awaitsFunds()) {
-            return progressed(OrderStatus.PROCESSING, card.withProcessing(true));
+    /**
+     * The order once its payment is known to be processing; the same order if that is known already, or no longer true.
+     *
+     * @param instructions null if the payer has nothing to do
+     */
+    Order processing(CardProgress.@Nullable Instructions instructions) {
+        if (status.awaitsFunds() || status == OrderStatus.PROCESSING) {
+            CardProgress next = card.withProcessing(true).with(instructions);
+            return next.equals(card) ? this : progressed(OrderStatus.PROCESSING, next);
         }
         boolean undecided = status == OrderStatus.CANCELING
                 && !acks.contains(Ack.PAYMENT_VOIDED)
@@ -200,7 +233,18 @@ public record Order(
     Order canceling(String why, @Nullable String missing) {
         Order next = become(OrderStatus.CANCELING, why, acks, refunds, card.failed(why));
         return new Order(
-                orderId, terms, next.status, why, acks, refunds, next.version, missing, next.card, risk, facts);
+                orderId,
+                terms,
+                next.status,
+                why,
+                acks,
+                refunds,
+                next.version,
+                missing,
+                next.card,
+                risk,
+                facts,
+                attempt);
     }
 
     /** Records an answer; the second of a pair takes the order to PAID or CANCELED. */
@@ -227,11 +271,32 @@ public record Order(
     Order with(Risk next) {
         return next.equals(risk)
                 ? this
-                : new Order(orderId, terms, status, reason, acks, refunds, version + 1, shortSku, card, next, facts);
+                : new Order(
+                        orderId,
+                        terms,
+                        status,
+                        reason,
+                        acks,
+                        refunds,
+                        version + 1,
+                        shortSku,
+                        card,
+                        next,
+                        facts,
+                        attempt);
     }
 
     Order with(BalanceFacts next) {
-        return new Order(orderId, terms, status, reason, acks, refunds, version + 1, shortSku, card, risk, next);
+        return new Order(
+                orderId, terms, status, reason, acks, refunds, version + 1, shortSku, card, risk, next, attempt);
+    }
+
+    Order with(Attempt next) {
+        return with(next, version + 1);
+    }
+
+    private Order with(Attempt next, int inVersion) {
+        return new Order(orderId, terms, status, reason, acks, refunds, inVersion, shortSku, card, risk, facts, next);
     }
 
     /** The same order in its next version, for a change that only its history shows. */
@@ -248,7 +313,8 @@ public record Order(
         if (next != status && !status.mayBecome(next, terms.isCard())) {
             throw new IllegalStateException("order " + orderId + " is " + status + " and cannot become " + next);
         }
-        return new Order(orderId, terms, next, why, answers, asked, version + 1, shortSku, progress, risk, facts);
+        return new Order(
+                orderId, terms, next, why, answers, asked, version + 1, shortSku, progress, risk, facts, attempt);
     }
 
     private static long charged(Terms terms, CardProgress card) {

@@ -13,14 +13,17 @@ import dev.paysaga.events.OrderDisputed;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.events.OrderProcessing;
+import dev.paysaga.events.OrderQueued;
 import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderReviewed;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.RefundRequested;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -52,23 +55,31 @@ import org.jspecify.annotations.Nullable;
  * <p>A card order also follows OrderProcessing, OrderAuthorized, CaptureRequested and OrderCaptureFailed, which share a topic with
  * OrderConfirmed. Its RefundRequested waits for OrderConfirmed, which has the captured amount. Its payment page returns with PaymentActionRequired, which
  * is consumed again. OrderReviewed and OrderDisputed restore its {@link Risk}.
+ *
+ * <p>An order with a reference can begin with OrderQueued. OrderPlaced then starts it, and PageClosureRequested marks it as replaced.
  */
 public final class PublishedHistory {
 
     private PublishedHistory() {}
 
-    /** The order as it was placed; empty without its OrderPlaced. */
+    /** The order as it was placed; empty without its OrderQueued or OrderPlaced. */
     public static Optional<Decision> placed(List<SpecificRecord> published) {
-        return published.stream()
-                .filter(OrderPlaced.class::isInstance)
-                .map(OrderPlaced.class::cast)
-                .findFirst()
-                .map(event -> Reactions.place(event.getOrderId(), terms(event, published)));
+        return first(OrderQueued.class, published)
+                .map(event -> References.queue(event.getOrderId(), terms(event), event.getWaitsFor()))
+                .or(() -> first(OrderPlaced.class, published)
+                        .map(event -> Reactions.place(event.getOrderId(), terms(event, published))));
+    }
+
+    private static <T> Optional<T> first(Class<T> type, List<SpecificRecord> published) {
+        return published.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** A published order whose number was given to another one meanwhile. It gets a number of its own, so that it can be undone. */
     public static Decision asDuplicate(Order placed) {
-        return Reactions.place(placed.orderId(), placed.terms().with("duplicate-" + placed.orderId(), null));
+        Terms terms = placed.terms().with("duplicate-" + placed.orderId(), null);
+        return placed.attempt().waitsFor() instanceof UUID earlier
+                ? References.queue(placed.orderId(), terms, earlier)
+                : Reactions.place(placed.orderId(), terms);
     }
 
     /** Cancels such a duplicate, unless it is confirmed or being captured. */
@@ -78,6 +89,21 @@ public final class PublishedHistory {
                 : Reactions.timeOut(duplicate);
     }
 
+    /**
+     * Leaves a reference to one of two orders: a restored one, and one that was placed while the database lacked it. The order that has
+     * the payer's money continues, and otherwise the newer one.
+     *
+     * @return the decision about the other order; without events if both have money
+     */
+    public static Decision undoRival(Order restored, Order rival) {
+        if (!References.hasMoney(restored)) {
+            return Reactions.startCanceling(restored, Cancellation.REPLACED, null);
+        }
+        return Reactions.cancel(rival) instanceof Outcome.Accepted
+                ? References.alreadyPaid(rival)
+                : Decision.withoutEvents(rival);
+    }
+
     /** Whether a request repeats this order if that was restored: an unpaid order comes back without its notifyUrl. */
     public static boolean lacksOnlyNotifyUrl(Order stored, Terms requested) {
         return requested.notifyUrl() != null && stored.terms().sameAs(requested.with(requested.outTradeNo(), null));
@@ -85,12 +111,17 @@ public final class PublishedHistory {
 
     /** The order after one of its own events; the same order if the event adds nothing. */
     public static Order after(SpecificRecord published, Order now) {
+        if (now.isQueued() && !(published instanceof OrderCanceled || published instanceof OrderClosed)) {
+            return published instanceof OrderPlaced ? References.start(now).order() : now;
+        }
         return switch (published) {
+            case OrderPlaced e -> now.attempt().waitsFor() == null ? now : now.with(Attempt.NONE);
+            case PageClosureRequested e -> now.attempt().replaced() ? now : now.with(Attempt.REPLACED);
             case OrderAuthorized e ->
                 now.status().awaitsFunds()
                         ? now.progressed(OrderStatus.AUTHORIZED, CardProgress.authorized(e.getCaptureBefore()))
                         : now;
-            case OrderProcessing e -> now.processing();
+            case OrderProcessing e -> now.processing(now.card().instructions());
             case CaptureRequested e -> captureRequested(e, now);
             case OrderCaptureFailed e ->
                 now.card().open(e.getCaptureNo()).isPresent()
@@ -145,7 +176,22 @@ public final class PublishedHistory {
                         .findFirst()
                         .orElse(null),
                 CardTerms.of(event.getPayment()),
-                requireNonNullElse(event.getMetadata(), Map.of()));
+                requireNonNullElse(event.getMetadata(), Map.of()),
+                event.getReference());
+    }
+
+    private static Terms terms(OrderQueued event) {
+        return new Terms(
+                event.getMerchantId(),
+                event.getOutTradeNo(),
+                event.getPayerAccountId(),
+                event.getCurrency(),
+                event.getAmount(),
+                event.getLines(),
+                event.getNotifyUrl(),
+                CardTerms.of(event.getPayment()),
+                requireNonNullElse(event.getMetadata(), Map.of()),
+                event.getReference());
     }
 
     private static @Nullable String notifyUrl(SpecificRecord published) {

@@ -127,21 +127,24 @@ public final class Reactions {
 
     private Reactions() {}
 
-    /** Places a new order. */
+    /** Places a new order that has no reference, or the first with its reference; see {@link References}. */
     public static Decision place(UUID orderId, Terms terms) {
-        return Decision.of(
-                Order.placed(orderId, terms),
-                new OrderPlaced(
-                        orderId,
-                        terms.merchantId(),
-                        terms.outTradeNo(),
-                        terms.payerAccountId(),
-                        terms.currency(),
-                        terms.amount(),
-                        terms.lines(),
-                        terms.eventPayment(),
-                        terms.eventMetadata(),
-                        terms.isCard() ? terms.notifyUrl() : null));
+        return Decision.of(Order.placed(orderId, terms), placed(orderId, terms));
+    }
+
+    static OrderPlaced placed(UUID orderId, Terms terms) {
+        return new OrderPlaced(
+                orderId,
+                terms.merchantId(),
+                terms.outTradeNo(),
+                terms.payerAccountId(),
+                terms.currency(),
+                terms.amount(),
+                terms.lines(),
+                terms.eventPayment(),
+                terms.eventMetadata(),
+                terms.isCard() ? terms.notifyUrl() : null,
+                terms.reference());
     }
 
     /** Places an order whose number its merchant has used before: a repetition, or refused. */
@@ -383,7 +386,8 @@ public final class Reactions {
                 requireNonNull(now.reason()),
                 terms.notifyUrl(),
                 terms.eventMetadata(),
-                now.balance().ofPayer());
+                now.balance().ofPayer(),
+                now.attempt().paidOrderId(now.reason()));
     }
 
     static ImpossibleTransition impossible(SpecificRecord event, Order now) {

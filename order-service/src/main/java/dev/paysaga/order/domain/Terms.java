@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param notifyUrl receives this order's webhooks; null for the merchant's endpoint
  * @param payment how a card order is paid; null for a wallet order
  * @param metadata the merchant's own keys and values
+ * @param reference the merchant's name for what is being paid; see {@link References}. Null if there is none
  */
 public record Terms(
         String merchantId,
@@ -36,7 +37,8 @@ public record Terms(
         List<OrderLine> lines,
         @Nullable String notifyUrl,
         @Nullable CardTerms payment,
-        Map<String, String> metadata) {
+        Map<String, String> metadata,
+        @Nullable String reference) {
 
     /** What tells the lines of an order apart. One order may sell a product at several prices. */
     public record Offer(
@@ -59,6 +61,20 @@ public record Terms(
             throw new IllegalArgumentException("order " + merchantId + "/" + outTradeNo + " cannot be for "
                     + Amounts.format(amount, currency) + ": its lines total " + Amounts.format(total(lines), currency));
         }
+    }
+
+    /** Without a reference. */
+    public Terms(
+            String merchantId,
+            String outTradeNo,
+            String payerAccountId,
+            String currency,
+            long amount,
+            List<OrderLine> lines,
+            @Nullable String notifyUrl,
+            @Nullable CardTerms payment,
+            Map<String, String> metadata) {
+        this(merchantId, outTradeNo, payerAccountId, currency, amount, lines, notifyUrl, payment, metadata, null);
     }
 
     /** A wallet order without metadata. */
@@ -92,6 +108,11 @@ public record Terms(
         return new OrderNumber(merchantId, outTradeNo);
     }
 
+    /** The reference with its merchant; null if there is none. */
+    public @Nullable Reference scopedReference() {
+        return reference == null ? null : new Reference(merchantId, reference);
+    }
+
     /**
      * Whether both have the same content; the order of the lines does not matter. Nor does a notifyUrl of this order that is refused
      * today: older releases accepted it, and a client has to change it in order to retry.
@@ -104,6 +125,7 @@ public record Terms(
                 && currency.equals(other.currency)
                 && Objects.equals(payment, other.payment)
                 && metadata.equals(other.metadata)
+                && Objects.equals(reference, other.reference)
                 && (Objects.equals(notifyUrl, other.notifyUrl)
                         || (notifyUrl != null
                                 && WebhookAddress.refusal(notifyUrl, false).isPresent()))
@@ -143,6 +165,7 @@ public record Terms(
                 lines,
                 otherNotifyUrl,
                 payment,
-                metadata);
+                metadata,
+                reference);
     }
 }

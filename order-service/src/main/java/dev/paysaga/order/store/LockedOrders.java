@@ -6,8 +6,10 @@ import dev.paysaga.order.domain.OpenWorkOrder;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.OrderStatus;
+import dev.paysaga.order.domain.Reference;
 import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.RefundStatus;
+import dev.paysaga.order.domain.Terms;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.state.Cause;
 import dev.paysaga.saga.state.Transition;
@@ -59,7 +61,9 @@ public final class LockedOrders {
     private final List<Transition> transitions = new ArrayList<>();
     private final List<RefundTransition> refundTransitions = new ArrayList<>();
     private final List<ResolveWorkOrder> resolutions = new ArrayList<>();
+    private final List<Order> placed = new ArrayList<>();
     private final List<Announcement> placements = new ArrayList<>();
+    private final Map<Reference, List<UUID>> byReference = new HashMap<>();
 
     /**
      * @param orders as they are stored
@@ -72,14 +76,19 @@ public final class LockedOrders {
             Set<UUID> stuck,
             Map<UUID, Instant> since,
             Map<UUID, OpenWorkOrder> openWorkOrders) {
-        orders.forEach(order -> {
-            before.put(order.orderId(), order);
-            now.put(order.orderId(), order);
-            byNumber.put(order.terms().number(), order.orderId());
-        });
+        orders.forEach(this::add);
         this.stuck = Set.copyOf(stuck);
         this.since = Map.copyOf(since);
         this.openWorkOrders = new HashMap<>(openWorkOrders);
+    }
+
+    private void add(Order order) {
+        before.put(order.orderId(), order);
+        now.put(order.orderId(), order);
+        byNumber.put(order.terms().number(), order.orderId());
+        if (order.terms().scopedReference() instanceof Reference reference) {
+            byReference.computeIfAbsent(reference, any -> new ArrayList<>()).add(order.orderId());
+        }
     }
 
     /** For a transaction that only places orders. */
@@ -95,6 +104,13 @@ public final class LockedOrders {
         return Optional.ofNullable(byNumber.get(number)).map(now::get);
     }
 
+    /** The locked orders with the same reference as these terms; none if they have no reference. */
+    public List<Order> withReferenceOf(Terms terms) {
+        return byReference.getOrDefault(terms.scopedReference(), List.of()).stream()
+                .flatMap(orderId -> find(orderId).stream())
+                .toList();
+    }
+
     /** When the order entered its state, by the database's clock; the epoch if it need not leave it. */
     public Instant since(UUID orderId) {
         return since.getOrDefault(orderId, Instant.EPOCH);
@@ -107,10 +123,16 @@ public final class LockedOrders {
     /** Adds a new order. Its own id is the cause of its first event. */
     public void place(Decision decision, Cause cause, @Nullable String traceparent) {
         Order order = decision.order();
-        now.put(order.orderId(), order);
-        byNumber.put(order.terms().number(), order.orderId());
+        add(order);
+        placed.add(order);
         transitions.add(placement(order, cause));
         placements.add(new Announcement(order.orderId(), decision.events(), traceparent));
+    }
+
+    /** Records a decision that another order has led to. Its events are published with those of new orders. */
+    public void recordAndPublish(UUID causeId, Cause cause, Decision decision, @Nullable String traceparent) {
+        record(causeId, cause, decision);
+        placements.add(new Announcement(causeId, decision.events(), traceparent));
     }
 
     /** Records the decision about a locked order, and the event that led to it. */
@@ -149,10 +171,9 @@ public final class LockedOrders {
         restarted.add(command.getOrderId());
     }
 
+    /** The new orders in their first version. Their later versions are among the changes. */
     List<Order> placed() {
-        return now.values().stream()
-                .filter(order -> !before.containsKey(order.orderId()))
-                .toList();
+        return placed;
     }
 
     public List<Change> changes() {
@@ -196,7 +217,7 @@ public final class LockedOrders {
         return resolutions;
     }
 
-    /** The events of the new orders. */
+    /** The events of the new orders, and of the decisions that other orders have led to. */
     public List<Announcement> placements() {
         return placements;
     }

@@ -52,7 +52,7 @@ final class OrderJson {
             return null;
         }
         ObjectNode payment = JSON.valueToTree(terms.payment());
-        Stream.of("cancelUrl", "locale")
+        Stream.of("cancelUrl", "locale", "description")
                 .filter(name -> !payment.hasNonNull(name))
                 .forEach(payment::remove);
         return payment.toString();
@@ -84,6 +84,14 @@ final class OrderJson {
 
     static BalanceFacts readFacts(@Nullable String json) {
         return json == null ? BalanceFacts.NONE : JSON.readValue(json, BalanceFacts.class);
+    }
+
+    static @Nullable String instructions(CardProgress card) {
+        return card.instructions() == null ? null : JSON.writeValueAsString(card.instructions());
+    }
+
+    static CardProgress.@Nullable Instructions readInstructions(@Nullable String json) {
+        return json == null ? null : JSON.readValue(json, CardProgress.Instructions.class);
     }
 
     static @Nullable String captures(CardProgress card) {

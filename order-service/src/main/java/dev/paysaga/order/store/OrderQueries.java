@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class OrderQueries {
     /** What {@link #order} reads. */
     static final String COLUMNS = "order_id, " + OrderRow.TERMS + ", " + OrderRow.CARD + ", " + OPEN_REFUNDS + """
             , state, reason, short_sku, refunded_amount, created_at, updated_at, version,
-            case when action_url is not null then deadline_at end as action_expires_at
+            case when action_url is not null and not replaced then deadline_at end as action_expires_at
             """;
 
     private static final String SELECT = "select " + COLUMNS + " from orders ";
@@ -47,6 +48,10 @@ public final class OrderQueries {
               from refunds r
               join orders o using (order_id)
              where r.order_id = ? and o.merchant_id = ?""";
+
+    private static final String WITH_REFERENCE = """
+             and order_id = any(array(select order_id from order_references where reference = :reference and merchant_id = :merchant))
+            """;
 
     private final JdbcClient jdbc;
 
@@ -85,7 +90,7 @@ public final class OrderQueries {
     }
 
     /**
-     * The orders of any merchant with one of these numbers or ids, newest first. It looks a number up once per merchant, because a
+     * The orders of any merchant with one of these numbers, references or ids, newest first. It looks a number up once per merchant, because a
      * second index of numbers would cost each new order a page write.
      */
     public List<StoredOrder> search(String[] numbers, UUID[] ids, int limit) {
@@ -97,10 +102,12 @@ public final class OrderQueries {
                                  select (select min(merchant_id) from orders where merchant_id > id)
                                    from merchants where id is not null)
                              select (select order_id from orders where merchant_id = id and out_trade_no = number)
-                               from merchants, unnest(?::text[]) number where ?))
+                               from merchants, unnest(?::text[]) number where ?)
+                             || array(select order_id from order_references where reference = any(?::text[])
+                                      order by order_id desc limit ?))
                          order by order_id desc limit ?
                         """)
-                .params(ids, numbers, numbers.length > 0, limit)
+                .params(ids, numbers, numbers.length > 0, numbers, limit, limit)
                 .query(OrderQueries::order)
                 .list();
     }
@@ -109,18 +116,26 @@ public final class OrderQueries {
      * A merchant's orders, newest first. Order ids grow with time, so a new order does not change the following pages.
      *
      * @param status only orders in this state; null for all
+     * @param reference only orders with this reference; null for all
      * @param after the last order of the page before; null for the first page
      */
-    public List<StoredOrder> list(String merchantId, @Nullable OrderStatus status, @Nullable UUID after, int limit) {
+    public List<StoredOrder> list(
+            String merchantId,
+            @Nullable OrderStatus status,
+            @Nullable String reference,
+            @Nullable UUID after,
+            int limit) {
         return jdbc.sql(SELECT + """
                          where merchant_id = :merchant
                         """ + (status == null ? "" : " and state = :state ")
+                        + (reference == null ? "" : WITH_REFERENCE)
                         + (after == null ? "" : " and order_id < :after ") + """
                          order by order_id desc
                          limit :limit
                         """)
                 .param("merchant", merchantId)
                 .param("state", status == null ? 0 : status.code())
+                .param("reference", reference)
                 .param("after", after)
                 .param("limit", limit)
                 .query(OrderQueries::order)
@@ -161,7 +176,7 @@ public final class OrderQueries {
     public Set<UUID> decidedOrActionable(Collection<UUID> orderIds) {
         return Set.copyOf(jdbc.sql("""
                         select order_id from orders
-                        where order_id = any(?) and (state <> all(?) or state = any(?) or action_url is not null)
+                        where order_id = any(?) and (state <> all(?) or state = any(?) or (action_url is not null and not replaced))
                         """)
                 .params(
                         orderIds.toArray(UUID[]::new),
@@ -169,6 +184,17 @@ public final class OrderQueries {
                         OrderStates.codes(List.of(OrderStatus.PROCESSING, OrderStatus.AUTHORIZED)))
                 .query(UUID.class)
                 .list());
+    }
+
+    /** The present version of each of these orders. */
+    public Map<UUID, Integer> versions(Collection<UUID> orderIds) {
+        var versions = new HashMap<UUID, Integer>();
+        jdbc.sql("select order_id, version from orders where order_id = any(?)")
+                .param(orderIds.toArray(UUID[]::new))
+                .query(row -> {
+                    versions.put(row.getObject(1, UUID.class), row.getInt(2));
+                });
+        return versions;
     }
 
     /** The number of orders in each state that orders have to leave; without the states that no order is in. */
@@ -205,7 +231,8 @@ public final class OrderQueries {
                 OrderRow.risk(row),
                 Rows.instant(row.getTimestamp("action_expires_at")),
                 OrderRow.facts(row),
-                row.getLong("open_refunds"));
+                row.getLong("open_refunds"),
+                OrderRow.attempt(row));
     }
 
     private static StoredRefund refund(ResultSet row, int number) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.paysaga.order.store;
 
 import dev.paysaga.order.domain.Ack;
+import dev.paysaga.order.domain.Attempt;
 import dev.paysaga.order.domain.BalanceFacts;
 import dev.paysaga.order.domain.CardProgress;
 import dev.paysaga.order.domain.Order;
@@ -31,14 +32,16 @@ record OrderRow(
         @Nullable String shortSku,
         CardProgress card,
         Risk risk,
-        BalanceFacts facts) {
+        BalanceFacts facts,
+        Attempt attempt) {
 
     /** What {@link #terms(ResultSet)} reads. */
     static final String TERMS =
-            "merchant_id, out_trade_no, payer_account_id, currency, amount, lines, notify_url, payment, metadata";
+            "merchant_id, out_trade_no, payer_account_id, currency, amount, lines, notify_url, payment, metadata, reference";
 
-    /** What {@link #card(ResultSet)}, {@link #risk(ResultSet)} and {@link #facts(ResultSet)} read. */
-    static final String CARD = "action_url, capture_before, captures, captured_amount, processing, risk, balance_facts";
+    /** What {@link #card(ResultSet)}, {@link #risk(ResultSet)}, {@link #facts(ResultSet)} and {@link #attempt(ResultSet)} read. */
+    static final String CARD =
+            "action_url, capture_before, captures, captured_amount, processing, instructions, risk, balance_facts, waits_for, replaced";
 
     /** What {@link #read} reads. */
     static final String COLUMNS = "order_id, " + TERMS + ", " + CARD + """
@@ -57,7 +60,8 @@ record OrderRow(
                 row.getString("short_sku"),
                 card(row),
                 risk(row),
-                facts(row));
+                facts(row),
+                attempt(row));
     }
 
     static Terms terms(ResultSet row) throws SQLException {
@@ -70,7 +74,8 @@ record OrderRow(
                 LinesJson.readOrder(row.getString("lines")),
                 row.getString("notify_url"),
                 OrderJson.readPayment(row.getString("payment")),
-                OrderJson.readMetadata(row.getString("metadata")));
+                OrderJson.readMetadata(row.getString("metadata")),
+                row.getString("reference"));
     }
 
     static CardProgress card(ResultSet row) throws SQLException {
@@ -79,7 +84,8 @@ record OrderRow(
                 Rows.instant(row.getTimestamp("capture_before")),
                 OrderJson.readCaptures(row.getString("captures")),
                 row.getObject("captured_amount", Long.class),
-                row.getBoolean("processing"));
+                row.getBoolean("processing"),
+                OrderJson.readInstructions(row.getString("instructions")));
     }
 
     static Risk risk(ResultSet row) throws SQLException {
@@ -90,8 +96,12 @@ record OrderRow(
         return OrderJson.readFacts(row.getString("balance_facts"));
     }
 
+    static Attempt attempt(ResultSet row) throws SQLException {
+        return new Attempt(row.getObject("waits_for", UUID.class), row.getBoolean("replaced"));
+    }
+
     Order order(List<Refund> refunds) {
-        return new Order(orderId, terms, status, reason, acks, refunds, version, shortSku, card, risk, facts);
+        return new Order(orderId, terms, status, reason, acks, refunds, version, shortSku, card, risk, facts, attempt);
     }
 
     private static Set<Ack> acks(ResultSet row) throws SQLException {

@@ -7,6 +7,7 @@ import dev.paysaga.order.domain.Deadlines;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.OrderStatus;
+import dev.paysaga.order.domain.Reference;
 import dev.paysaga.order.store.LockedOrders.Change;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
@@ -15,9 +16,11 @@ import dev.paysaga.saga.state.Cause;
 import dev.paysaga.saga.state.TransitionLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +34,40 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OrderStore {
 
+    private static final String OPEN_OF_REFERENCES = """
+            select order_id from unnest(?::text[], ?::text[]) as r (merchant_id, reference)
+            join order_references using (merchant_id, reference) where open""";
+
     private static final String BY_ID_OR_NUMBER = """
             where order_id = any(?::uuid[] || array(
                 select o.order_id
                 from unnest(?::text[], ?::text[]) as n (merchant_id, out_trade_no)
                 join orders o using (merchant_id, out_trade_no)))
             order by order_id for update
+            """;
+
+    /** Includes the orders of each reference that can matter for a new one. */
+    private static final String BY_ID_NUMBER_OR_REFERENCE = """
+            where order_id = any(?::uuid[] || array(
+                select o.order_id
+                from unnest(?::text[], ?::text[]) as n (merchant_id, out_trade_no)
+                join orders o using (merchant_id, out_trade_no)) || array(%s))
+            order by order_id for update
+            """.formatted(OPEN_OF_REFERENCES);
+
+    /**
+     * A separate statement, so that it sees an order that was queued while this transaction waited for the earlier one. A queued order
+     * has the higher id, so the order of the locks is kept.
+     */
+    private static final String QUEUED_BEHIND =
+            "where order_id = any(array(%s)) and state = ? and waits_for = any(?) and order_id <> all(?) order by order_id for update"
+                    .formatted(OPEN_OF_REFERENCES);
+
+    /** The first order of a reference has no row to lock. Sorted, and taken before any row, so that they cannot deadlock. */
+    private static final String LOCK_REFERENCES = """
+            select pg_advisory_xact_lock(key)
+            from (select distinct hashtextextended('reference/' || merchant_id || '/' || reference, 0) as key
+                  from unnest(?::text[], ?::text[]) as r (merchant_id, reference) order by key) sorted
             """;
 
     private static final String BY_ID = "where order_id = any(?) order by order_id for update";
@@ -59,6 +90,8 @@ public final class OrderStore {
             .text("notify_url", order -> order.terms().notifyUrl())
             .jsonb("payment", order -> OrderJson.payment(order.terms()))
             .jsonb("metadata", order -> OrderJson.metadata(order.terms()))
+            .text("reference", order -> order.terms().reference())
+            .uuid("waits_for", order -> order.attempt().waitsFor())
             .code("state", Order::status)
             .integer("version", Order::version);
 
@@ -69,7 +102,7 @@ public final class OrderStore {
                    payment_voided = c.payment_voided, refunded_amount = c.refunded_amount, version = c.version,
                    action_url = c.action_url, capture_before = c.capture_before, captures = c.captures,
                    captured_amount = c.captured_amount, processing = c.processing, risk = c.risk, updated_at = now(),
-                   balance_facts = c.balance_facts,
+                   balance_facts = c.balance_facts, waits_for = c.waits_for, replaced = c.replaced, instructions = c.instructions,
                    deadline_at = case when c.same_deadline then o.deadline_at
                                       else coalesce(c.deadline, now() + c.wait * interval '1 millisecond') end
               from unnest({arrays}) as c ({columns})
@@ -95,7 +128,12 @@ public final class OrderStore {
             .bigint("captured_amount", change -> change.after().card().capturedAmount())
             .bool("processing", change -> change.after().card().processing())
             .jsonb("risk", change -> OrderJson.risk(change.after().risk()))
-            .jsonb("balance_facts", change -> OrderJson.facts(change.after().facts()));
+            .jsonb("balance_facts", change -> OrderJson.facts(change.after().facts()))
+            .uuid("waits_for", change -> change.after().attempt().waitsFor())
+            .bool("replaced", change -> change.after().attempt().replaced())
+            .jsonb(
+                    "instructions",
+                    change -> OrderJson.instructions(change.after().card()));
 
     private final JdbcOperations jdbc;
     private final OrderReader reader;
@@ -130,26 +168,73 @@ public final class OrderStore {
      */
     public LockedOrders lock(
             Collection<UUID> orderIds, Collection<OrderNumber> numbers, Collection<UUID> workOrderIds) {
-        return roundTrip().read(trip -> lock(orderIds, numbers, workOrderIds, trip));
+        return roundTrip().read(trip -> lock(orderIds, numbers, List.of(), workOrderIds, trip));
     }
 
     /**
-     * As {@link #lock(Collection, Collection, Collection)}, when this round trip is sent.
+     * As {@link #lock(Collection, Collection, Collection)}, when this round trip is sent. It also locks the orders that are queued behind
+     * those.
      *
+     * @param references of orders that may be placed: no other transaction can add one, and their earlier orders are locked
      * @return what is locked, to be called afterwards
      */
     public Supplier<LockedOrders> lock(
-            Collection<UUID> orderIds, Collection<OrderNumber> numbers, Collection<UUID> workOrderIds, RoundTrip trip) {
+            Collection<UUID> orderIds,
+            Collection<OrderNumber> numbers,
+            Collection<Reference> references,
+            Collection<UUID> workOrderIds,
+            RoundTrip trip) {
         Object ids = orderIds.toArray(UUID[]::new);
-        Pending<List<OrderRow>> rows = numbers.isEmpty()
-                ? trip.list(OrderRow::read, OrderReader.lock(BY_ID), ids)
-                : trip.list(
-                        OrderRow::read,
-                        OrderReader.lock(BY_ID_OR_NUMBER),
-                        ids,
-                        column(numbers, String[]::new, OrderNumber::merchantId),
-                        column(numbers, String[]::new, OrderNumber::outTradeNo));
-        return () -> reader.withRefunds(rows.get(), workOrders.lockOpen(workOrderIds));
+        Object merchants = column(numbers, String[]::new, OrderNumber::merchantId);
+        Object names = column(numbers, String[]::new, OrderNumber::outTradeNo);
+        Pending<List<OrderRow>> rows;
+        if (!references.isEmpty()) {
+            trip.list((row, number) -> number, LOCK_REFERENCES, merchants(references), names(references));
+            rows = trip.list(
+                    OrderRow::read,
+                    OrderReader.lock(BY_ID_NUMBER_OR_REFERENCE),
+                    ids,
+                    merchants,
+                    names,
+                    merchants(references),
+                    names(references));
+        } else if (!numbers.isEmpty()) {
+            rows = trip.list(OrderRow::read, OrderReader.lock(BY_ID_OR_NUMBER), ids, merchants, names);
+        } else {
+            rows = trip.list(OrderRow::read, OrderReader.lock(BY_ID), ids);
+        }
+        return () -> reader.withRefunds(withQueued(rows.get(), references), workOrders.lockOpen(workOrderIds));
+    }
+
+    /** Locks the orders with this number or reference, for a new order with both. */
+    public LockedOrders lock(OrderNumber number, Reference reference) {
+        return roundTrip().read(trip -> lock(List.of(), List.of(number), List.of(reference), List.of(), trip));
+    }
+
+    /** @param complete references whose orders are all among the rows */
+    private List<OrderRow> withQueued(List<OrderRow> rows, Collection<Reference> complete) {
+        List<Reference> references = rows.stream()
+                .map(row -> row.terms().scopedReference())
+                .filter(Objects::nonNull)
+                .filter(reference -> !complete.contains(reference))
+                .distinct()
+                .toList();
+        if (references.isEmpty()) {
+            return rows;
+        }
+        Object ids = column(rows, UUID[]::new, OrderRow::orderId);
+        var all = new ArrayList<>(rows);
+        all.addAll(reader.lock(
+                QUEUED_BEHIND, merchants(references), names(references), OrderStatus.CREATED.code(), ids, ids));
+        return all;
+    }
+
+    private static Object merchants(Collection<Reference> references) {
+        return column(references, String[]::new, Reference::merchantId);
+    }
+
+    private static Object names(Collection<Reference> references) {
+        return column(references, String[]::new, Reference::name);
     }
 
     /** Locks this order. */
@@ -231,6 +316,16 @@ public final class OrderStore {
                 """, notifyUrl, orderId, OrderStatus.UNSEEN.code(), recovery.type()) == 1;
     }
 
+    /** Whether a recovery placed this order, and not a request. */
+    public boolean wasRestored(UUID orderId, Cause recovery) {
+        return Boolean.TRUE.equals(jdbc.queryForObject(
+                "select exists (select from order_events where order_id = ? and from_state = ? and event_type = ?)",
+                Boolean.class,
+                orderId,
+                OrderStatus.UNSEEN.code(),
+                recovery.type()));
+    }
+
     private Object waits(List<Order> orders) {
         return column(orders, Long[]::new, this::waitMillis);
     }
@@ -245,6 +340,7 @@ public final class OrderStore {
         return change.before().status() == change.after().status()
                 && change.before().isWaiting() == change.after().isWaiting()
                 && change.before().card().equals(change.after().card())
+                && change.before().isQueued() == change.after().isQueued()
                 && !change.restarted();
     }
 

@@ -1,6 +1,7 @@
 package dev.paysaga.order.store;
 
 import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.order.domain.Attempt;
 import dev.paysaga.order.domain.BalanceFacts;
 import dev.paysaga.order.domain.CardProgress;
 import dev.paysaga.order.domain.Order;
@@ -37,7 +38,8 @@ public record StoredOrder(
         Risk risk,
         @Nullable Instant actionExpiresAt,
         BalanceFacts facts,
-        long openRefunds) {
+        long openRefunds,
+        Attempt attempt) {
 
     /** What the payer was charged, in minor units; 0 until then, and for a canceled order. */
     public long capturedAmount() {
@@ -64,6 +66,7 @@ public record StoredOrder(
                 order.risk(),
                 null,
                 order.facts(),
-                0);
+                0,
+                order.attempt());
     }
 }

@@ -3,11 +3,17 @@ package dev.paysaga.order.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
+import dev.paysaga.events.PaymentVoided;
+import dev.paysaga.events.RefundCompleted;
+import dev.paysaga.events.StockCommitted;
 import dev.paysaga.events.StockRejected;
+import dev.paysaga.events.StockReleased;
 import dev.paysaga.order.OrderTestBase;
 import dev.paysaga.testkit.TestTokens;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -99,6 +105,85 @@ class PreferWaitIT extends OrderTestBase {
         assertThat(answer.statusCode()).isEqualTo(202);
         assertThat(answer.headers().firstValue("Preference-Applied")).contains("wait=0");
         assertThat(json(answer).get("status").asString()).isEqualTo("CREATED");
+    }
+
+    @Test
+    void a_cancellation_waits_until_the_order_is_closed() throws Exception {
+        UUID id = place();
+
+        var response = waitingWhile(id, "cancel", "{}", 50, () -> {
+            poll(new PaymentVoided(id, merchant, "VOIDED"));
+            poll(new StockReleased(id, merchant, "RELEASED", "ORDER_CANCELED"));
+        });
+
+        assertThat(json(response).get("status").asString()).isEqualTo("CANCELED");
+    }
+
+    @Test
+    void a_capture_of_an_amount_waits_until_the_order_is_paid() throws Exception {
+        UUID id = UUID.fromString(json(post("/v1/orders", """
+                {"outTradeNo": "T-1", "amount": 600, "currency": "EUR",
+                 "payment": {"method": "CARD", "returnUrl": "https://shop.example/done", "capture": "MANUAL"}}
+                """)).get("orderId").asString());
+        poll(new PaymentAuthorized(id, merchant, "EUR", 600L));
+
+        var response = waitingWhile(id, "captures", "{\"captureNo\": \"C-1\", \"amount\": 450}", 27, () -> {
+            poll(new PaymentCaptured(id, merchant, "EUR", 450L));
+            poll(new StockCommitted(id, merchant));
+        });
+
+        assertThat(json(response).get("status").asString()).isEqualTo("PAID");
+        assertThat(json(response).at("/captures/0/status").asString()).isEqualTo("COMPLETED");
+        assertThat(json(response).get("capturedAmount").asLong()).isEqualTo(450);
+    }
+
+    @Test
+    void a_refund_waits_for_its_outcome_and_is_listed_under_its_order() throws Exception {
+        UUID id = paid();
+
+        var response = waitingWhile(
+                id,
+                "refunds",
+                "{\"refundNo\": \"R/1\", \"amount\": 100}",
+                60,
+                () -> poll(new RefundCompleted(id, merchant, "R/1", "EUR", 100L, List.of())));
+
+        assertThat(json(response).get("status").asString()).isEqualTo("COMPLETED");
+        assertThat(json(get("/v1/orders/" + id + "/refunds")).get("refunds")).containsExactly(json(response));
+        assertThat(json(get(response.headers().firstValue("Location").orElseThrow())))
+                .isEqualTo(json(response));
+    }
+
+    @Test
+    void a_change_without_an_outcome_in_time_shows_its_present_state() throws Exception {
+        var response = send(
+                "POST",
+                "/v1/orders/" + place() + "/cancel",
+                "{}",
+                TestTokens.token(merchant, "orders:write"),
+                Map.of("Prefer", "wait=0"));
+
+        assertThat(response.statusCode()).isEqualTo(202);
+        assertThat(json(response).get("status").asString()).isEqualTo("CANCELING");
+    }
+
+    /** Sends a change, and plays the other services once the order is in the state that the change leads to. */
+    private HttpResponse<String> waitingWhile(UUID id, String change, String body, int state, Runnable services)
+            throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var request = threads.submit(() -> send(
+                    "POST",
+                    "/v1/orders/" + id + "/" + change,
+                    body,
+                    TestTokens.token(merchant, "orders:write"),
+                    Map.of("Prefer", "wait=30")));
+            await(() -> state(id) == state);
+            services.run();
+            HttpResponse<String> response = request.get();
+            assertThat(response.statusCode()).isEqualTo(202);
+            assertThat(response.headers().firstValue("Preference-Applied")).contains("wait=30");
+            return response;
+        }
     }
 
     private HttpResponse<String> waiting(String outTradeNo) throws Exception {

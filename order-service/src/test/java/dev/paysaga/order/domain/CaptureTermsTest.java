@@ -64,4 +64,31 @@ class CaptureTermsTest {
         IntFunction<Long> number = group -> found.group(group) == null ? null : Long.valueOf(found.group(group));
         return new CaptureTerms.Part(found.group(1), number.apply(2), number.apply(3), number.apply(4));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OTHER   | 900 | [600, 400, -100]
+            OTHER   | 899 | [600, 299]
+            OTHER   | 600 | [600]
+            OTHER   | 1   | [1]
+            OTHER   | 0   | above 0 and at most 9.00 EUR
+            OTHER   | 901 | above 0 and at most 9.00 EUR
+            STOCKED | 900 | [600, 400, -100]
+            STOCKED | 600 | has stocked lines
+            """)
+    void an_amount_is_spread_over_the_charges_of_an_order_without_stock(String kind, long amount, String expected) {
+        var lines = List.of(
+                new OrderLine("course", 2L, 300L, kind.equals("STOCKED") ? null : kind, null),
+                new OrderLine("fee", 1L, 400L, "SERVICE", null),
+                new OrderLine("coupon", 1L, -100L, "DISCOUNT", null));
+
+        CaptureTerms.Selection selection =
+                new CaptureTerms("C-1", List.of(), amount).select(new Terms("m", "T-1", "", "EUR", 900, lines, null));
+
+        List<Long> totals = selection.lines().stream()
+                .map(line -> line.getQuantity() * line.getUnitPrice())
+                .toList();
+        assertThat(selection.refusal() == null ? totals.toString() : selection.refusal())
+                .contains(expected);
+    }
 }

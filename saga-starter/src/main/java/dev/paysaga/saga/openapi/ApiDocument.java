@@ -18,8 +18,8 @@ final class ApiDocument {
 
     private static final String RULES = """
             A POST can be sent again with the same Idempotency-Key: it has one effect and gets the same response. Unknown \
-            fields of a request are refused; responses can gain fields. Money is an integer of minor units. Distinguish \
-            problems by their type, not by their text.""";
+            fields of a request are refused; responses can gain fields. Money is an integer of minor units, with the \
+            number of decimals of ISO 4217. Distinguish problems by their type, not by their text.""";
 
     /** Extension members of the problems of the operators' API, which every service has. */
     private static final Map<String, Class<?>> PROBLEM_MEMBERS = Map.of(

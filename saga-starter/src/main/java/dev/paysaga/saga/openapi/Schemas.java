@@ -111,6 +111,7 @@ final class Schemas {
             if (request) {
                 restrict(schema, field.getAnnotation(Text.class));
             }
+            nameValues(schema, field.getAnnotation(OneOf.class));
             boolean nullable = request
                     ? optional.contains(field.getName())
                     : field.getAnnotatedType().isAnnotationPresent(Nullable.class);
@@ -154,6 +155,17 @@ final class Schemas {
         }
         if (!text.description().isEmpty()) {
             schema.put("description", text.description());
+        }
+    }
+
+    private static void nameValues(Map<String, Object> schema, @Nullable OneOf values) {
+        if (values != null) {
+            List<String> names = Arrays.stream(values.value().getEnumConstants())
+                    .map(constant -> constant.name())
+                    .filter(name -> !List.of(values.except()).contains(name))
+                    .toList();
+            schema.put("description", "One of " + String.join(", ", names) + ". Later releases can add values");
+            schema.put("x-extensible-enum", names);
         }
     }
 

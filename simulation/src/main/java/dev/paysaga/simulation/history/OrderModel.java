@@ -1,6 +1,7 @@
 package dev.paysaga.simulation.history;
 
 import dev.paysaga.events.CaptureRequested;
+import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderKind;
@@ -11,6 +12,7 @@ import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Outcome.Accepted;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.Reactions;
+import dev.paysaga.order.domain.References;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.order.domain.WorkOrderReactions;
@@ -85,6 +87,15 @@ final class OrderModel implements Model<Optional<Order>> {
         }
         if (cause.equals(EventIds.derive(id, "order", "Overdue", now.version()))) {
             return Reactions.timeOut(now);
+        }
+        if (cause.equals(EventIds.derive(id, "order", References.REPLACE, 0))) {
+            return References.replace(now).map(References.Step::decision).orElse(null);
+        }
+        if (cause.equals(EventIds.derive(id, "order", References.DEQUEUE, 0)) && now.isQueued()) {
+            // The state of the earlier order is not part of this order's history.
+            return published.stream().anyMatch(one -> one.event() instanceof OrderPlaced)
+                    ? References.start(now)
+                    : References.alreadyPaid(now);
         }
         for (Published answer : published) {
             if (answer.event() instanceof CaptureRequested e

@@ -72,7 +72,7 @@ public record LostPayment(
                         : state(shown))
                 + (repeated
                         ? " Another payment with this number has taken money, too: refund or void this one in the dashboard."
-                        : " Do not charge the payer again. Unless it is refunded, a new order with this number is canceled with ALREADY_PAID.")
+                        : " Do not charge the payer again. Unless it is refunded, a new order with its number or reference is canceled with ALREADY_PAID.")
                 + " If the order still exists and waits for a payment, cancel it."
                 + " This work order posts nothing, and \"Accept as is\" (WRITE_OFF) closes it. The money reaches the ledger through"
                 + " the provider's settlement source, so create one if there is none. After three days its lines become LINE_SUSPENDED"

@@ -11,12 +11,14 @@ public sealed interface ProviderCall {
     /**
      * Creates the page on which the payer authorizes the amount.
      *
-     * @param description what the page shows next to the amount
+     * @param description names the order at the provider, and on the page unless there is a purchase
      * @param anyMethod whether the page offers every method that the merchant has enabled, or only cards. Those that cannot be held
      *     are captured without a call
      * @param cancelUrl where a payer goes who turns back; null for {@code returnUrl}
      * @param locale a BCP 47 tag; null, or one that the provider lacks, for the browser's language
      * @param tag the id of Paysaga's provider account, to be stored with the page and listed with it
+     * @param purchase what the page shows next to the amount
+     * @param orderReference the order's reference, to be stored and listed like the tag
      */
     record Start(
             UUID id,
@@ -28,7 +30,9 @@ public sealed interface ProviderCall {
             boolean anyMethod,
             @Nullable String cancelUrl,
             @Nullable String locale,
-            @Nullable UUID tag)
+            @Nullable UUID tag,
+            @Nullable String purchase,
+            @Nullable String orderReference)
             implements ProviderCall {
         private static final String ORDER = "Order ";
 
@@ -43,6 +47,21 @@ public sealed interface ProviderCall {
                 @Nullable String cancelUrl,
                 @Nullable String locale) {
             this(id, orderId, amount, currency, description, returnUrl, anyMethod, cancelUrl, locale, null);
+        }
+
+        /** Without a purchase and a reference. */
+        public Start(
+                UUID id,
+                UUID orderId,
+                long amount,
+                String currency,
+                String description,
+                String returnUrl,
+                boolean anyMethod,
+                @Nullable String cancelUrl,
+                @Nullable String locale,
+                @Nullable UUID tag) {
+            this(id, orderId, amount, currency, description, returnUrl, anyMethod, cancelUrl, locale, tag, null, null);
         }
 
         /** A page for cards, without options. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param disputes oldest first
  * @param review the fraud review; null if there is none. A provider may also omit one that is closed
  * @param payer present once the payer has completed the page. Personal data: store only {@link #withoutPayer()} with the payment
+ * @param instructions null unless it is {@link Status#PROCESSING} and the payer has to act
  */
 public record Snapshot(
         Status status,
@@ -32,10 +33,41 @@ public record Snapshot(
         List<Refund> refunds,
         List<Dispute> disputes,
         @Nullable Review review,
-        @Nullable Payer payer) {
+        @Nullable Payer payer,
+        @Nullable Instructions instructions) {
     public Snapshot {
         refunds = List.copyOf(refunds);
         disputes = List.copyOf(disputes);
+    }
+
+    /** Without instructions. */
+    public Snapshot(
+            Status status,
+            String currency,
+            long total,
+            long captured,
+            @Nullable Instant captureBefore,
+            boolean expired,
+            @Nullable String declineCode,
+            References references,
+            List<Refund> refunds,
+            List<Dispute> disputes,
+            @Nullable Review review,
+            @Nullable Payer payer) {
+        this(
+                status,
+                currency,
+                total,
+                captured,
+                captureBefore,
+                expired,
+                declineCode,
+                references,
+                refunds,
+                disputes,
+                review,
+                payer,
+                null);
     }
 
     /** Without a payer. */
@@ -130,7 +162,8 @@ public record Snapshot(
                 refunds,
                 disputes,
                 review,
-                payer);
+                payer,
+                instructions);
     }
 
     public enum Status {
@@ -155,6 +188,9 @@ public record Snapshot(
             };
         }
     }
+
+    /** The provider's page with a voucher to pay or a bank account to verify. */
+    public record Instructions(String url, Instant expiresAt) {}
 
     /**
      * How the payer paid. A later snapshot can add a value.

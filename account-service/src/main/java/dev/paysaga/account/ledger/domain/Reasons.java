@@ -50,8 +50,14 @@ public final class Reasons {
     /** The payer has got money back that the operator who requested this refund did not know of. */
     public static final String REFUNDED_ELSEWHERE = "REFUNDED_ELSEWHERE";
 
-    /** The order's number has a payment that a restore has lost, and that is held, processing or captured. */
+    /** The order's number or reference has a payment that a restore has lost, and that is held, processing or captured. */
     public static final String ALREADY_PAID = "ALREADY_PAID";
+
+    /** A restore may have lost a payment with the reference of this wallet order. */
+    public static final String PAYMENT_UNDECIDED = "PAYMENT_UNDECIDED";
+
+    /** The page was closed unpaid, because a newer order has the same reference. */
+    public static final String REPLACED = "REPLACED";
 
     /** An operator ended a payment whose state at the provider did not fit. */
     public static final String PAYMENT_ABANDONED = "PAYMENT_ABANDONED";

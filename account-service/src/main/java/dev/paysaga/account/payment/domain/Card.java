@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a payment that concerns its provider. Stored as JSON, so components must keep their names.
  *
  * @param providerAccountId null if the payment needs no provider, or was declined for lack of one
- * @param description what the payment page shows
+ * @param description names the order at the provider
  * @param timeoutSeconds how long the payer has to pay; null if order-service's default applies
  * @param options null for a page that offers only cards and has no other option
  * @param page null until its URL is published
@@ -77,15 +77,23 @@ public record Card(
         /** PaymentProcessing was published. */
         PROCESSING,
         /** Release 0.4.0 has opened its REPAID_TWICE work order, which {@link Debts} has not taken over yet. */
-        REPAID_TWICE
+        REPAID_TWICE,
+        /** PageClosureRequested was received. Unlike after OrderCanceled, a payment that the payer has made is kept. */
+        REPLACED
     }
 
-    /** @param anyMethod whether the order's method is CHECKOUT */
+    /**
+     * @param anyMethod whether the order's method is CHECKOUT
+     * @param purchase what the page shows instead of the description
+     * @param reference the order's
+     */
     public record Options(
             boolean anyMethod,
             @Nullable String cancelUrl,
-            @Nullable String locale) {
-        static final Options NONE = new Options(false, null, null);
+            @Nullable String locale,
+            @Nullable String purchase,
+            @Nullable String reference) {
+        static final Options NONE = new Options(false, null, null, null, null);
     }
 
     /** The provider's payment page. */
@@ -205,8 +213,14 @@ public record Card(
         calls = List.copyOf(calls);
     }
 
-    static Card of(@Nullable UUID providerAccountId, String description, OrderPayment terms) {
-        var options = new Options(terms.getMethod().equals("CHECKOUT"), terms.getCancelUrl(), terms.getLocale());
+    static Card of(
+            @Nullable UUID providerAccountId, String description, OrderPayment terms, @Nullable String reference) {
+        var options = new Options(
+                terms.getMethod().equals("CHECKOUT"),
+                terms.getCancelUrl(),
+                terms.getLocale(),
+                terms.getDescription(),
+                reference);
         return new Card(
                 providerAccountId,
                 description,
@@ -281,6 +295,10 @@ public record Card(
     /** When the hold expires; null if nothing is held. */
     public @Nullable Instant captureBefore() {
         return snapshot != null && snapshot.status() == Snapshot.Status.HELD ? snapshot.captureBefore() : null;
+    }
+
+    Snapshot.@Nullable Instructions instructions() {
+        return snapshot == null ? null : snapshot.instructions();
     }
 
     /** Whether the payer's details can still change. They are final once the money is held or captured. */

@@ -85,7 +85,7 @@ public final class CardCalls {
                 .toList();
     }
 
-    /** Declines a payment without a page if its order's number has taken money before a restore. */
+    /** Declines a payment without a page if its order's number or reference has taken money before a restore. */
     public static Decision on(LostNumber number, Payment payment, PaymentAccounts accounts) {
         var change = new CardChange(payment, accounts);
         if (number == LostNumber.PAID && payment.status() == Payment.Status.CREATED) {
@@ -127,7 +127,9 @@ public final class CardCalls {
                         options.anyMethod(),
                         options.cancelUrl(),
                         options.locale(),
-                        card.providerAccountId());
+                        card.providerAccountId(),
+                        options.purchase(),
+                        options.reference());
             case CAPTURE -> new ProviderCall.Capture(call.id(), paymentRef(card), call.amount(), currency);
             case CLOSE ->
                 new ProviderCall.Close(

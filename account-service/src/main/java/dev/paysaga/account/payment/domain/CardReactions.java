@@ -8,6 +8,7 @@ import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderPayment;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.Objects;
@@ -67,6 +68,20 @@ public final class CardReactions {
         return change.decision();
     }
 
+    /** Plans to close the page. The inquiries before and after that call show whether the payer was faster. */
+    public static Decision on(
+            PageClosureRequested event, Payment payment, PaymentAccounts accounts, CardContext context) {
+        if (payment.card() == null || payment.status() == Payment.Status.CREATED) {
+            throw new ImpossibleTransition(payment, event);
+        }
+        var change = new CardChange(payment, accounts);
+        if (payment.status() == Payment.Status.AUTHORIZING && !change.isUnwanted()) {
+            change.add(Card.Fact.REPLACED);
+            change.plan(CardCall.Kind.CLOSE, "", 0, context.at());
+        }
+        return change.decision();
+    }
+
     /** The payment is unwanted from now on; see {@link UnwantedCards}. */
     public static Decision on(OrderCanceled event, Payment payment, PaymentAccounts accounts) {
         var change = new CardChange(payment, accounts);
@@ -105,7 +120,7 @@ public final class CardReactions {
         String name = Objects.requireNonNullElse(
                 event.getOutTradeNo(), event.getOrderId().toString());
         OrderPayment terms = Objects.requireNonNull(event.getPayment());
-        Card card = Card.of(providerAccountId, ProviderCall.Start.describe(name), terms);
+        Card card = Card.of(providerAccountId, ProviderCall.Start.describe(name), terms, event.getReference());
         return CardChange.create(event, card, accounts);
     }
 

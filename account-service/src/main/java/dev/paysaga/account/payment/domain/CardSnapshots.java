@@ -7,6 +7,7 @@ import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.Payment.Status;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ public final class CardSnapshots {
         change.show(snapshot);
         settleCalls(snapshot.status(), change);
         switch (snapshot.status()) {
-            case OPEN -> {}
+            case OPEN -> open(change, now);
             case PROCESSING -> processing(change, now);
             case HELD -> held(change, now);
             case CAPTURED -> captured(snapshot, change);
@@ -117,6 +118,13 @@ public final class CardSnapshots {
                 .forEach(call -> change.put(call.closed(false)));
     }
 
+    /** The provider may have refused to close the page of a replaced order. */
+    private static void open(CardChange change, Instant now) {
+        if (change.has(Fact.REPLACED)) {
+            change.plan(Kind.CLOSE, "", 0, now);
+        }
+    }
+
     /** A held payment keeps its status: its capture is processing. A canceled order gets the event too, because it must wait. */
     private static void processing(CardChange change, Instant now) {
         change.noteProcessing(now);
@@ -124,9 +132,13 @@ public final class CardSnapshots {
             change.become(Status.PROCESSING);
             // After a decline, the event waits for OrderCanceled: on its other topic it could overtake PaymentDeclined.
             boolean inTurn = change.reason() == null || change.has(Fact.CANCELED);
-            if (inTurn && !change.has(Fact.PROCESSING)) {
+            boolean otherInstructions = !change.isUnwanted()
+                    && !Objects.equals(
+                            change.card().instructions(),
+                            change.before().requireCard().instructions());
+            if (inTurn && (!change.has(Fact.PROCESSING) || otherInstructions)) {
                 change.add(Fact.PROCESSING);
-                change.publish(PaymentEvents.processing(change.before()));
+                change.publish(PaymentEvents.processing(change.payment()));
             }
         }
     }
@@ -158,9 +170,9 @@ public final class CardSnapshots {
                     || change.before().requireCard().offersAnyMethod()
                             && snapshot.payer() != null
                             && snapshot.declineCode() != null;
+            String unpaid = change.has(Fact.REPLACED) ? Reasons.REPLACED : Reasons.PAYMENT_TIMED_OUT;
             change.decline(
-                    change.isUnwanted() ? Status.CANCELED : Status.FAILED,
-                    failed ? Reasons.PAYMENT_FAILED : Reasons.PAYMENT_TIMED_OUT);
+                    change.isUnwanted() ? Status.CANCELED : Status.FAILED, failed ? Reasons.PAYMENT_FAILED : unpaid);
         } else if (change.isHeld()) {
             change.decline(
                     Status.REVERSED,

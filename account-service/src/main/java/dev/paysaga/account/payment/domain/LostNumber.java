@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
-/** What the payment pages that a restore has lost mean for a new payment with the same order number. Stored by name. */
+/** What the payment pages that a restore has lost mean for a new payment with the same order number or reference. Stored by name. */
 public enum LostNumber {
     /** There is no such page, or it is closed without money or refunded in full. */
     FREE,

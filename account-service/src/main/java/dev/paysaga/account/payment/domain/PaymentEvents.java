@@ -65,7 +65,14 @@ final class PaymentEvents {
 
     static PaymentProcessing processing(Payment payment) {
         Terms terms = payment.requireTerms();
-        return new PaymentProcessing(payment.orderId(), payment.merchantId(), terms.currency(), terms.amount());
+        Snapshot.Instructions instructions = payment.requireCard().instructions();
+        return new PaymentProcessing(
+                payment.orderId(),
+                payment.merchantId(),
+                terms.currency(),
+                terms.amount(),
+                instructions == null ? null : instructions.url(),
+                instructions == null ? null : instructions.expiresAt());
     }
 
     static CaptureFailed captureFailed(Payment payment, CardCall call) {

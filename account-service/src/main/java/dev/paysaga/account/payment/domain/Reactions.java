@@ -18,6 +18,7 @@ import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
@@ -78,6 +79,10 @@ public final class Reactions {
                     (e, now) -> CardReactions.on(
                             e, now.payment(), now.accounts(), now.card().get()))
             .on(
+                    PageClosureRequested.class,
+                    (e, now) -> CardReactions.on(
+                            e, now.payment(), now.accounts(), now.card().get()))
+            .on(
                     OrderConfirmed.class,
                     (e, now) -> now.byCard()
                             ? CardReactions.on(e, now.payment(), now.accounts())
@@ -134,9 +139,14 @@ public final class Reactions {
         };
     }
 
-    /** A new wallet order has the number of a card payment that a restore has lost, and that took money. */
-    public static Decision alreadyPaid(StockReserved event, Payment payment, PaymentAccounts accounts) {
-        return decline(event, payment, accounts, Reasons.ALREADY_PAID);
+    /**
+     * A new wallet order has the number or reference of a card payment that a restore has lost, or may have lost. It cannot wait for
+     * the provider, as a card order does.
+     */
+    public static Decision repeatsLost(
+            LostNumber lost, StockReserved event, Payment payment, PaymentAccounts accounts) {
+        return decline(
+                event, payment, accounts, lost == LostNumber.PAID ? Reasons.ALREADY_PAID : Reasons.PAYMENT_UNDECIDED);
     }
 
     /** The order is past the pivot: capture the money. */

@@ -88,6 +88,9 @@ record StripeCheckout(
         String orderId = start.orderId().toString();
         Map<String, String> metadata =
                 new TreeMap<>(Map.of(StripeMetadata.ORDER_ID, orderId, StripeMetadata.ORDER_NO, start.orderNo()));
+        if (start.orderReference() instanceof String reference) {
+            metadata.put(StripeMetadata.REFERENCE, reference);
+        }
         SessionCreateParams.Builder session = SessionCreateParams.builder();
         if (tag != null) {
             session.putMetadata(StripeMetadata.ACCOUNT, tag.toString());
@@ -107,7 +110,7 @@ record StripeCheckout(
                 .setCurrency(start.currency().toLowerCase(Locale.ROOT))
                 .setUnitAmount(units)
                 .setProductData(LineItem.PriceData.ProductData.builder()
-                        .setName(start.description())
+                        .setName(Objects.requireNonNullElse(start.purchase(), start.description()))
                         .build())
                 .build();
         return session.setMode(SessionCreateParams.Mode.PAYMENT)

@@ -182,7 +182,8 @@ final class StripeInquiry {
                 List.of(),
                 List.of(),
                 review,
-                payer);
+                payer,
+                status == Status.PROCESSING ? StripeInstructions.read(intent) : null);
     }
 
     /** Stripe does not document whether a payment still names its review once that is closed. */

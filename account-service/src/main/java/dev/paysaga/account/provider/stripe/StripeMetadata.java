@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class StripeMetadata {
     static final String ORDER_ID = "paysaga_order_id";
     static final String ORDER_NO = "paysaga_order_no";
+    static final String REFERENCE = "paysaga_reference";
     static final String ACCOUNT = "paysaga_account";
     static final String CALL_ID = "paysaga_call_id";
     static final String REFUND_NO = "paysaga_refund_no";

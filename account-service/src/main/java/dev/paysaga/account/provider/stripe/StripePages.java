@@ -45,7 +45,8 @@ final class StripePages {
                         present(session.getId(), "id"),
                         order,
                         metadata.getOrDefault(StripeMetadata.ORDER_NO, order.toString()),
-                        StripeMetadata.id(metadata.get(StripeMetadata.ACCOUNT))));
+                        StripeMetadata.id(metadata.get(StripeMetadata.ACCOUNT)),
+                        metadata.get(StripeMetadata.REFERENCE)));
             }
         }
         return new OrderPages(

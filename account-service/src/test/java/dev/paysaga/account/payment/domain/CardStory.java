@@ -13,6 +13,7 @@ import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderPayment;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.StockReserved;
 import java.math.BigInteger;
@@ -97,6 +98,7 @@ final class CardStory {
                 receive(new CaptureRequested(ORDER, "m", words[1], "EUR", Long.valueOf(words[2]), List.of()));
             case "confirm" -> receive(new OrderConfirmed(ORDER, "m"));
             case "cancel" -> receive(new OrderCanceled(ORDER, "m", "REQUESTED"));
+            case "replace" -> receive(new PageClosureRequested(ORDER, "m"));
             case "refund" -> receive(PaymentExamples.refundRequested(words[1], Long.parseLong(words[2])));
             case "operator" ->
                 receive(new RefundRequested(

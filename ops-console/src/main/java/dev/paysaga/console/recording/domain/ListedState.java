@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The state of an order in lists, derived from the latest event of order-service. */
 public enum ListedState {
-    PENDING("OrderPlaced"),
+    PENDING("OrderPlaced", "OrderQueued"),
     PROCESSING("OrderProcessing"),
     AUTHORIZED("OrderAuthorized", "OrderCaptureFailed"),
     CAPTURING("CaptureRequested"),

@@ -12,13 +12,19 @@ import org.jspecify.annotations.Nullable;
  * The body of {@code POST /v1/orders/{orderId}/captures}, before validation.
  *
  * @param captureNo the merchant's own number of the capture
- * @param lines null for the whole order
+ * @param lines null for the whole order, or with an amount
+ * @param amount in minor units, for an order without stocked lines
  */
 public record CaptureRequest(
         @Text(pattern = Names.PATTERN, minLength = 1, maxLength = Names.LONGEST) @Nullable
         String captureNo,
 
-        @Nullable List<@Nullable CaptureLine> lines) {
+        @Nullable List<@Nullable CaptureLine> lines,
+        @Nullable Long amount) {
+
+    public CaptureRequest(@Nullable String captureNo, @Nullable List<@Nullable CaptureLine> lines) {
+        this(captureNo, lines, null);
+    }
 
     /** As {@link CaptureTerms.Part}. */
     public record CaptureLine(
@@ -47,6 +53,12 @@ public record CaptureRequest(
         if (number.startsWith(Refund.RESERVED_PREFIX)) {
             check.reject("captureNo", "must not begin with " + Refund.RESERVED_PREFIX);
         }
+        if (amount != null) {
+            check.atLeast(0, "amount", amount);
+            if (lines != null) {
+                check.reject("amount", "must not be given together with lines");
+            }
+        }
         var parts = new ArrayList<CaptureTerms.Part>();
         if (lines != null) {
             for (CaptureLine line : check.entries(1, OrderRequest.MOST_LINES, "lines", lines)) {
@@ -57,6 +69,6 @@ public record CaptureRequest(
                                 : line.validate(path, check));
             }
         }
-        return check.failed() ? check.invalid() : new Validation.Valid<>(new CaptureTerms(number, parts));
+        return check.failed() ? check.invalid() : new Validation.Valid<>(new CaptureTerms(number, parts, amount));
     }
 }

@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param outTradeNo the merchant's own number of the order
  * @param payerAccountId the wallet to charge; null for a card order
  * @param currency ISO 4217 code
- * @param amount the total in minor units, to be compared with the lines; null if the client does not state it
- * @param lines one for each product and price
+ * @param amount the total in minor units; with lines, it is optional and compared with them
+ * @param lines one for each product and price; null or empty for an order of just an amount
  * @param notifyUrl receives this order's webhooks; null for the merchant's endpoint
  * @param payment how a card order is paid; null for a wallet order
  * @param metadata the merchant's own keys and values
+ * @param reference what is being paid, such as a basket
  */
 public record OrderRequest(
         @Text(pattern = Names.PATTERN, minLength = 1, maxLength = Names.LONGEST) @Nullable
@@ -49,7 +50,20 @@ public record OrderRequest(
         @Text(description = "For a card order, instead of payerAccountId") @Nullable
         PaymentRequest payment,
 
-        @Text(description = Metadata.LIMITS) @Nullable Map<String, @Nullable String> metadata) {
+        @Text(description = Metadata.LIMITS) @Nullable Map<String, @Nullable String> metadata,
+
+        @Text(
+                pattern = Names.PATTERN,
+                minLength = 1,
+                maxLength = Names.LONGEST,
+                description =
+                        "What is being paid, such as a basket or an invoice. The order replaces an unpaid one with"
+                                + " this reference, and ends with the reason ALREADY_PAID if there is a paid one")
+        @Nullable
+        String reference) {
+
+    /** The sku of the only line of an order that has just an amount. */
+    private static final String AMOUNT_SKU = "amount";
 
     static final int MOST_LINES = 100;
     private static final int LONGEST_DESCRIPTION = 500;
@@ -102,6 +116,19 @@ public record OrderRequest(
         }
     }
 
+    /** Without a reference. */
+    public OrderRequest(
+            @Nullable String outTradeNo,
+            @Nullable String payerAccountId,
+            @Nullable String currency,
+            @Nullable Long amount,
+            @Nullable List<@Nullable Line> lines,
+            @Nullable String notifyUrl,
+            @Nullable PaymentRequest payment,
+            @Nullable Map<String, @Nullable String> metadata) {
+        this(outTradeNo, payerAccountId, currency, amount, lines, notifyUrl, payment, metadata, null);
+    }
+
     /** The request of another system, received from Kafka. */
     public static OrderRequest of(OrderRequested event) {
         List<@Nullable Line> lines = new ArrayList<>();
@@ -121,7 +148,8 @@ public record OrderRequest(
                 lines,
                 event.getNotifyUrl(),
                 PaymentRequest.of(event.getPayment()),
-                metadata == null ? null : new HashMap<String, @Nullable String>(metadata));
+                metadata == null ? null : new HashMap<String, @Nullable String>(metadata),
+                event.getReference());
     }
 
     /** The answer to an invalid OrderRequested. It repeats the number, which may have any length, as the key of its record. */
@@ -154,6 +182,7 @@ public record OrderRequest(
         var check = new Validator();
         String merchant = check.merchantId("merchantId", merchantId);
         String number = check.number("outTradeNo", outTradeNo);
+        String basket = reference == null ? null : check.number("reference", reference);
         String payer = payer(check);
         CardTerms card = payment == null ? null : payment.validate(check);
         Map<String, String> data = Metadata.validate(metadata, check);
@@ -164,7 +193,8 @@ public record OrderRequest(
         long total = check.failed() ? 0 : total(merged, check);
         return check.failed()
                 ? check.invalid()
-                : new Validation.Valid<>(new Terms(merchant, number, payer, code, total, merged, url, card, data));
+                : new Validation.Valid<>(
+                        new Terms(merchant, number, payer, code, total, merged, url, card, data, basket));
     }
 
     private String payer(Validator check) {
@@ -180,6 +210,14 @@ public record OrderRequest(
     }
 
     private List<OrderLine> lines(Validator check) {
+        if (lines == null || lines.isEmpty()) {
+            if (amount == null) {
+                check.reject("lines", "is required, or amount for an order without lines");
+                return List.of();
+            }
+            return List.of(
+                    new OrderLine(AMOUNT_SKU, 1L, check.atLeast(0, "amount", amount), LineKind.OTHER.name(), null));
+        }
         List<OrderLine> checked = new ArrayList<>();
         var firstOfSku = new HashMap<String, OrderLine>();
         for (Line given : check.entries(1, MOST_LINES, "lines", lines)) {

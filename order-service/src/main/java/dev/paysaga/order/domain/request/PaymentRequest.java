@@ -33,7 +33,16 @@ public record PaymentRequest(
                 maxLength = PaymentRequest.LONGEST_LOCALE,
                 description = "The language of the payment page, such as de or pt-BR")
         @Nullable
-        String locale) {
+        String locale,
+
+        @Text(
+                maxLength = PaymentRequest.LONGEST_DESCRIPTION,
+                description = "What the payment page shows instead of the order's number. Keep personal data out")
+        @Nullable
+        String description) {
+
+    /** Stripe's limit for the name of a product. */
+    private static final int LONGEST_DESCRIPTION = 250;
 
     /** RFC 5646, 4.4.1. */
     private static final int LONGEST_LOCALE = 35;
@@ -49,7 +58,8 @@ public record PaymentRequest(
                         payment.getCapture(),
                         payment.getTimeoutSeconds(),
                         payment.getCancelUrl(),
-                        payment.getLocale());
+                        payment.getLocale(),
+                        payment.getDescription());
     }
 
     CardTerms validate(Validator check) {
@@ -71,7 +81,14 @@ public record PaymentRequest(
                 check.oneOf(List.of(CardTerms.AUTOMATIC, CardTerms.MANUAL), "payment.capture", capture),
                 timeoutSeconds,
                 cancelUrl == null ? null : encoded("payment.cancelUrl", cancelUrl, check),
-                locale == null ? null : languageTag(locale, check));
+                locale == null ? null : languageTag(locale, check),
+                oneLine(check.freeText(LONGEST_DESCRIPTION, "payment.description", description)));
+    }
+
+    /** The page shows one line, and Stripe refuses an empty one. */
+    private static @Nullable String oneLine(@Nullable String text) {
+        String line = text == null ? "" : text.replaceAll("(?U)\\s+", " ").strip();
+        return line.isEmpty() ? null : line;
     }
 
     /** In its normal form, so that de_de repeats de-DE. A language has two or three letters, although BCP 47 reserves longer ones. */

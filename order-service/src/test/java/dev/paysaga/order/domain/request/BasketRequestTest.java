@@ -36,8 +36,8 @@ class BasketRequestTest {
             "CARD"               | "CHECKOUT", "capture": "MANUAL" | payment.capture cannot be MANUAL with method CHECKOUT
             "CARD"               | "CARD", "cancelUrl": "basket"   | payment.cancelUrl must
             "CARD"               | "CARD", "cancelUrl": "http://a.example/ä" | cancelUrl=http://a.example/%C3%A4,
-            "CARD"               | "CARD", "locale": "PT_br "      | locale=pt-BR]
-            "CARD"               | "CARD", "locale": "zh-hant-tw"  | locale=zh-Hant-TW]
+            "CARD"               | "CARD", "locale": "PT_br "      | locale=pt-BR,
+            "CARD"               | "CARD", "locale": "zh-hant-tw"  | locale=zh-Hant-TW,
             "CARD"               | "CARD", "locale": "German"      | payment.locale must be one language tag
             "CARD"               | "CARD", "locale": "auto"        | omit it for the browser's language
             "CARD"               | "CARD", "locale": "de,en;q=0.9" | payment.locale must be one language tag

@@ -54,7 +54,11 @@ final class BreakingChanges {
                 if (other.isMissingNode()) {
                     found.add(place + " " + status + ": no longer answers " + type);
                 } else {
-                    schema(place + " " + status, content.path("schema"), other.path("schema"), false);
+                    JsonNode schema = content.path("schema");
+                    // A response to requests that were invalid before reaches no existing client.
+                    boolean kept = acceptsMoreRequests(old, now)
+                            && values(other.at("/schema/oneOf")).contains(schema);
+                    schema(place + " " + status, schema, kept ? schema : other.path("schema"), false);
                 }
             });
             response.path("headers").forEachEntry((header, any) -> {
@@ -73,6 +77,14 @@ final class BreakingChanges {
                 found.add(place + ": a token with " + rule + " is no longer enough");
             }
         }
+    }
+
+    private static boolean acceptsMoreRequests(JsonNode old, JsonNode now) {
+        return values(old.path("parameters")).stream()
+                .anyMatch(parameter -> parameter.path("required").asBoolean(false)
+                        && !parameter(now.path("parameters"), parameter)
+                                .path("required")
+                                .asBoolean(false));
     }
 
     private void parameters(String place, JsonNode old, JsonNode now) {

@@ -39,6 +39,21 @@ final class BreakingChangesTest {
         assertThat(BreakingChanges.between(read(API), read(API))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 2"})
+    void a_second_kind_of_response_is_allowed_only_for_requests_that_were_invalid(boolean stillRequired, int breaks) {
+        String document = """
+                {"paths": {"/v1/parts": {"get": {"parameters": [{"name": "no", "in": "query", "required": %s}],
+                  "responses": {"200": {"content": {"application/json": {"schema": %s}}}}}}}}
+                """;
+        String one = "{\"properties\": {\"no\": {}}, \"required\": [\"no\"]}";
+
+        assertThat(BreakingChanges.between(
+                        read(document.formatted(true, one)),
+                        read(document.formatted(stillRequired, "{\"oneOf\": [" + one + ", {}]}"))))
+                .hasSize(breaks);
+    }
+
     /** Columns: what is replaced in the document, by what, and how the breach is called; none if it breaks no client. */
     @ParameterizedTest(name = "{0} -> {1}: {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '\0', nullValues = "-", textBlock = """

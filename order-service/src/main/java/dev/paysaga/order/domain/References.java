@@ -1,0 +1,146 @@
+package dev.paysaga.order.domain;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.paysaga.events.OrderQueued;
+import dev.paysaga.events.PageClosureRequested;
+import dev.paysaga.events.PaymentBalance;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * The decisions that let at most one order of a reference be payable, held, processing or paid. A new order is queued: it publishes
+ * OrderPlaced only after the earlier one has released its stock and its payment.
+ *
+ * <pre>
+ * the earlier order                         becomes                                       the queued order
+ * is queued itself                          CANCELING, REPLACED                           waits for the same order
+ * is an unconfirmed wallet order            CANCELING, REPLACED                           waits
+ * is a card order that awaits its payer     PageClosureRequested, once it has a page (1)  waits
+ * is CANCELING                              -                                             waits
+ * is CANCELED                               -                                             OrderPlaced
+ * has the payer's money, in any status (2)  -                                             CANCELING, ALREADY_PAID
+ * </pre>
+ *
+ * <ol>
+ *   <li>Not OrderCanceled, which would refund a payment that the payer has just made. Only the provider knows whether the page is
+ *       unpaid, so account-service decides: it declines the payment with REPLACED, or the order continues.
+ *   <li>Processing, held or captured. A paid order keeps its reference after a refund, because a refund can still fail.
+ * </ol>
+ */
+public final class References {
+
+    /** The cause of the step in which a newer order replaces this one. Part of event ids: never changes. */
+    public static final String REPLACE = "ReplaceOrder";
+
+    /** The cause of the step in which a queued order starts or is found to be paid. Part of event ids: never changes. */
+    public static final String DEQUEUE = "DequeueOrder";
+
+    private References() {}
+
+    /** @param cause {@link #REPLACE} or {@link #DEQUEUE}; each happens at most once per order */
+    public record Step(String cause, Decision decision) {}
+
+    /** @param steps for the new order and the earlier ones, to be stored with it */
+    public record Placement(Decision placed, List<Step> steps) {}
+
+    /** @param earlier the orders with the same reference; those that are CANCELED and never had money can be left out */
+    public static Placement place(UUID orderId, Terms terms, Collection<Order> earlier) {
+        var steps = new ArrayList<Step>();
+        earlier.stream()
+                .filter(Order::isQueued)
+                .forEach(queued -> replace(queued).ifPresent(steps::add));
+        Order first = newest(earlier, References::hasMoney)
+                .or(() -> newest(earlier, References::isLive))
+                .orElse(null);
+        if (first == null) {
+            return new Placement(Reactions.place(orderId, terms), steps);
+        }
+        Decision queued = queue(orderId, terms, first.orderId());
+        replace(first).ifPresent(steps::add);
+        dequeue(queued.order(), first).ifPresent(steps::add);
+        return new Placement(queued, steps);
+    }
+
+    /** Empty if the order is past replacing, or was replaced before. */
+    public static Optional<Step> replace(Order now) {
+        if (!now.status().awaitsFunds() || now.attempt().replaced()) {
+            return Optional.empty();
+        }
+        if (now.isQueued() || !now.terms().isCard()) {
+            return Optional.of(new Step(REPLACE, Reactions.startCanceling(now, Cancellation.REPLACED, null)));
+        }
+        return Optional.of(new Step(REPLACE, closingPage(now.with(Attempt.REPLACED))));
+    }
+
+    /** Empty unless the order is queued behind the other one, and that one has its outcome. */
+    public static Optional<Step> dequeue(Order now, Order earlier) {
+        if (!now.isQueued() || !earlier.orderId().equals(now.attempt().waitsFor())) {
+            return Optional.empty();
+        }
+        if (hasMoney(earlier)) {
+            return Optional.of(new Step(DEQUEUE, alreadyPaid(now)));
+        }
+        return earlier.status() == OrderStatus.CANCELED ? Optional.of(new Step(DEQUEUE, start(now))) : Optional.empty();
+    }
+
+    public static Decision start(Order queued) {
+        return Decision.of(queued.with(Attempt.NONE), Reactions.placed(queued.orderId(), queued.terms()));
+    }
+
+    public static Decision alreadyPaid(Order now) {
+        return Reactions.startCanceling(now, Cancellation.ALREADY_PAID, null);
+    }
+
+    /** Whether no other order with this reference may be started. */
+    public static boolean holdsReference(Order order) {
+        return hasMoney(order) || order.status().awaitsFunds() && !order.isQueued();
+    }
+
+    static Decision queue(UUID orderId, Terms terms, UUID waitsFor) {
+        return Decision.of(
+                Order.queued(orderId, terms, waitsFor),
+                new OrderQueued(
+                        orderId,
+                        terms.merchantId(),
+                        terms.outTradeNo(),
+                        terms.payerAccountId(),
+                        terms.currency(),
+                        terms.amount(),
+                        terms.lines(),
+                        terms.eventPayment(),
+                        terms.eventMetadata(),
+                        terms.notifyUrl(),
+                        requireNonNull(terms.reference()),
+                        waitsFor));
+    }
+
+    /** Requests the closure of a replaced order's page. An earlier request could overtake the payment that it is about. */
+    static Decision closingPage(Order next) {
+        return next.attempt().replaced() && next.card().actionUrl() != null
+                ? Decision.of(next, new PageClosureRequested(next.orderId(), next.merchantId()))
+                : Decision.withoutEvents(next);
+    }
+
+    static boolean hasMoney(Order order) {
+        if (!order.status().isCanceling()) {
+            return !order.status().awaitsFunds();
+        }
+        PaymentBalance balance = order.balance();
+        return order.card().processing() || balance.taken() > balance.returned();
+    }
+
+    private static boolean isLive(Order order) {
+        return order.attempt().waitsFor() == null && order.status() != OrderStatus.CANCELED;
+    }
+
+    /** During a recovery, an older order can still look live although its successor has started. */
+    private static Optional<Order> newest(Collection<Order> orders, Predicate<Order> condition) {
+        return orders.stream().filter(condition).max(Comparator.comparing(Order::orderId));
+    }
+}

@@ -1,0 +1,285 @@
+package dev.paysaga.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.events.OrderCanceled;
+import dev.paysaga.events.OrderClosed;
+import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderQueued;
+import dev.paysaga.events.OrderRequested;
+import dev.paysaga.events.PaymentActionRequired;
+import dev.paysaga.events.PaymentDeclined;
+import dev.paysaga.events.PaymentProcessing;
+import dev.paysaga.events.PaymentVoided;
+import dev.paysaga.events.StockReleased;
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.recovery.PublishedEvent;
+import dev.paysaga.testkit.TestTokens;
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+
+/** Orders with one reference, over HTTP and Kafka, and in the database. */
+class ReferencesIT extends OrderTestBase {
+
+    private static final String CARD = """
+            {"outTradeNo": "%s", "reference": "B-1", "amount": 600, "currency": "EUR",
+             "payment": {"method": "CHECKOUT", "returnUrl": "https://shop.example/done"}}
+            """;
+    private static final List<OrderLine> TEAS = List.of(new OrderLine("tea", 2L, 300L));
+
+    @Autowired
+    private OrderRecovery recovery;
+
+    @Test
+    void a_new_order_starts_once_the_page_of_the_old_one_is_closed_and_its_stock_is_released() throws Exception {
+        UUID first = payable("T-1");
+
+        UUID second = attempt("T-2");
+
+        assertThat(published(first)).containsExactly("OrderPlaced", "PageClosureRequested");
+        assertThat(order(first).get("nextAction").isNull()).isTrue();
+        poll(new PaymentDeclined(first, merchant, "REPLACED"), new PaymentVoided(first, merchant, "NOTHING_TO_UNDO"));
+        assertThat(published(second)).containsExactly("OrderQueued");
+        Instant queuedUntil = deadline(second);
+
+        poll(released(first));
+
+        assertThat(published(second)).containsExactly("OrderQueued", "OrderPlaced");
+        assertThat(deadline(second)).isAfter(queuedUntil);
+        assertThat(order(first).get("reason").asString()).isEqualTo("REPLACED");
+        assertThat(ids(json(get("/v1/orders?reference=B-1")))).containsExactly(second.toString(), first.toString());
+        assertThat(ids(json(get("/v1/orders?reference=B-1&limit=1&after=" + second))))
+                .containsExactly(first.toString());
+        assertThat(ids(json(get("/v1/orders?reference=b-1")))).isEmpty();
+        assertThat(ids(json(get("/v1/orders?reference=B-2&outTradeNo=T-1")))).isEmpty();
+    }
+
+    @Test
+    void a_new_order_names_the_old_one_if_that_turns_out_to_be_processing() throws Exception {
+        UUID first = payable("T-1");
+        UUID second = attempt("T-2");
+
+        poll(new PaymentProcessing(first, merchant, "EUR", 600L));
+
+        for (String number : List.of("T-2", "T-3")) {
+            HttpResponse<String> response = send(
+                    "POST",
+                    "/v1/orders",
+                    CARD.formatted(number),
+                    TestTokens.token(merchant, "orders:write"),
+                    Map.of("Prefer", "wait=30"));
+            assertThat(problem(response)).isEqualTo("409 order-canceled");
+            assertThat(json(response).get("reason").asString()).isEqualTo("ALREADY_PAID");
+            assertThat(json(response).get("paidOrderId").asString()).isEqualTo(first.toString());
+            assertThat(published(idOf(number))).containsExactly("OrderQueued", "OrderCanceled");
+        }
+        assertThat(order(first).get("status").asString()).isEqualTo("PROCESSING");
+        assertThat(order(second).get("detail").asString()).contains(first.toString());
+
+        poll(new PaymentDeclined(first, merchant, "PAYMENT_FAILED"));
+        end(first);
+        assertThat(published(attempt("T-4"))).containsExactly("OrderPlaced");
+    }
+
+    @Test
+    void of_twenty_concurrent_attempts_one_is_started_and_the_last_one_waits() throws Exception {
+        var numbers = new AtomicInteger();
+
+        assertThat(atOnce(
+                        20,
+                        () -> post("/v1/orders", CARD.formatted("T-" + numbers.incrementAndGet()))
+                                .statusCode()))
+                .containsOnly(202);
+
+        List<UUID> newestFirst = ids(json(get("/v1/orders?reference=B-1"))).stream()
+                .map(UUID::fromString)
+                .toList();
+        assertThat(newestFirst).hasSize(20);
+        assertThat(published(newestFirst.getFirst())).containsExactly("OrderQueued");
+        assertThat(published(newestFirst.getLast())).containsExactly("OrderPlaced");
+        assertThat(newestFirst.subList(1, 19))
+                .allSatisfy(id -> assertThat(published(id)).containsExactly("OrderQueued", "OrderCanceled"));
+        assertThat(poll(page(newestFirst.getLast()))).containsExactly("PageClosureRequested");
+    }
+
+    @Test
+    void an_order_that_is_queued_while_the_old_one_ends_is_started() throws Exception {
+        for (int round = 0; round < 20; round++) {
+            String body = CARD.replace("B-1", "B-" + round);
+            UUID first = UUID.fromString(json(post("/v1/orders", body.formatted(round + "-a")))
+                    .get("orderId")
+                    .asString());
+            poll(new PaymentDeclined(first, merchant, "PROVIDER_REFUSED"), released(first));
+            var turn = new AtomicInteger();
+            String second = round + "-b";
+
+            atOnce(
+                    2,
+                    () -> turn.getAndIncrement() == 0
+                            ? poll(new PaymentVoided(first, merchant, "NOTHING_TO_UNDO"))
+                            : post("/v1/orders", body.formatted(second)));
+
+            assertThat(published(idOf(second))).endsWith("OrderPlaced");
+        }
+    }
+
+    @Test
+    void attempts_in_one_poll_of_kafka_replace_each_other() throws Exception {
+        poll(byKafka("K-1"), byKafka("K-2"), byKafka("K-3"), byKafka("K-3"));
+
+        assertThat(published(idOf("K-1"))).containsExactly("OrderPlaced", "OrderCanceled");
+        assertThat(published(idOf("K-2"))).containsExactly("OrderQueued", "OrderCanceled");
+        assertThat(history(idOf("K-2"))).containsExactly("UNSEEN>CREATED v1", "CREATED>CANCELING v2");
+        end(idOf("K-1"));
+        assertThat(published(idOf("K-3"))).containsExactly("OrderQueued", "OrderPlaced");
+        assertThat(order(idOf("K-3")).at("/lines/0/kind").asString()).isEqualTo("OTHER");
+    }
+
+    @Test
+    void a_reference_is_part_of_the_content_and_belongs_to_one_merchant() throws Exception {
+        UUID first = attempt("T-1");
+
+        assertThat(attempt("T-1")).isEqualTo(first);
+        assertThat(problem(post("/v1/orders", CARD.formatted("T-1").replace("B-1", "B-2"))))
+                .isEqualTo("409 out-trade-no-conflict");
+        var ofOther = send(
+                "POST",
+                "/v1/orders",
+                CARD.formatted("T-2"),
+                TestTokens.token(merchant + "-b", "orders:write"),
+                Map.of());
+        assertThat(published(UUID.fromString(json(ofOther).get("orderId").asString())))
+                .containsExactly("OrderPlaced");
+        assertThat(history(first)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "B-1"         | ""                      | reference
+            "B-1"         | "LONG"                  | reference
+            600           | -1                      | amount
+            "amount": 600 | "lines": []             | lines
+            "method"      | "description": "LONG", "method" | payment.description
+            "method"      | "email": "a@example.com", "method" | payment.email
+            """)
+    void an_invalid_field_is_named_and_uses_up_no_number(String part, String replacement, String field)
+            throws Exception {
+        String body = CARD.formatted("T-1").replace(part, replacement.replace("LONG", "x".repeat(251)));
+
+        assertThat(errors(post("/v1/orders", body))).containsExactly(field);
+        assertThat(exists("T-1")).isFalse();
+    }
+
+    @Test
+    void a_restored_order_keeps_its_place_in_the_queue() throws Exception {
+        UUID first = EventIds.next(System.currentTimeMillis() - 2);
+        UUID second = EventIds.next(System.currentTimeMillis() - 1);
+        // In the order in which the recovery may meet them.
+        recover(
+                second,
+                new OrderQueued(second, merchant, "T-2", "w", "EUR", 600L, TEAS, null, null, null, "B-1", first));
+        recover(
+                first,
+                placed(first, "T-1"),
+                new OrderCanceled(first, merchant, "REPLACED"),
+                new OrderClosed(first, merchant, "T-1", "REPLACED", null));
+
+        poll(new PaymentVoided(first, merchant, "VOIDED"));
+
+        assertThat(published(second)).containsExactly("OrderPlaced");
+        pay(second);
+        assertThat(order(attempt("T-3")).get("paidOrderId").asString()).isEqualTo(second.toString());
+    }
+
+    @Test
+    void a_restored_order_that_was_started_is_not_started_again() throws Exception {
+        UUID first = attempt("T-1");
+        UUID second = attempt("T-2");
+
+        recover(second, placed(second, "T-2"));
+        poll(new PaymentDeclined(first, merchant, "REPLACED"));
+        end(first);
+
+        assertThat(published(second)).containsExactly("OrderQueued");
+        assertThat(poll(page(second))).isEmpty();
+        assertThat(state(second)).isEqualTo(20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, CONFIRMED, CANCELING", "false, CANCELING, CREATED"})
+    void an_order_that_was_placed_before_a_loss_was_found_does_not_share_the_reference(
+            boolean lostIsPaid, String lostBecomes, String newBecomes) throws Exception {
+        UUID lost = EventIds.next(System.currentTimeMillis() - 1_000);
+        UUID later = attempt("T-2");
+
+        if (lostIsPaid) {
+            recover(lost, placed(lost, "T-1"), new OrderConfirmed(lost, merchant));
+        } else {
+            recover(lost, placed(lost, "T-1"));
+        }
+
+        assertThat(Stream.of(order(lost), order(later))
+                        .map(order -> order.get("status").asString()))
+                .containsExactly(lostBecomes, newBecomes);
+        assertThat(published(lostIsPaid ? later : lost)).endsWith("OrderCanceled", "WorkOrderOpened");
+    }
+
+    private void recover(UUID id, SpecificRecord... events) {
+        List<PublishedEvent> published = Stream.of(events)
+                .map(event -> new PublishedEvent(
+                        EventIds.next(System.currentTimeMillis()),
+                        EventIds.next(System.currentTimeMillis()),
+                        Instant.now(),
+                        event))
+                .toList();
+        recovery.recover(Map.of(id.toString(), published));
+    }
+
+    private OrderPlaced placed(UUID id, String number) {
+        return new OrderPlaced(id, merchant, number, "w", "EUR", 600L, TEAS, null, null, null, "B-1");
+    }
+
+    private OrderRequested byKafka(String number) {
+        return new OrderRequested(merchant, number, "wallet-1", "EUR", 600L, List.of(), null, null, null, "B-1");
+    }
+
+    private UUID attempt(String number) throws Exception {
+        return UUID.fromString(
+                json(post("/v1/orders", CARD.formatted(number))).get("orderId").asString());
+    }
+
+    private UUID payable(String number) throws Exception {
+        UUID id = attempt(number);
+        poll(page(id));
+        return id;
+    }
+
+    private PaymentActionRequired page(UUID id) {
+        return new PaymentActionRequired(id, merchant, "EUR", 600L, "https://pay.example/" + id, "a", "cs_" + id);
+    }
+
+    private StockReleased released(UUID id) {
+        return new StockReleased(id, merchant, "RELEASED", "ORDER_CANCELED");
+    }
+
+    private void end(UUID id) {
+        poll(released(id), new PaymentVoided(id, merchant, "NOTHING_TO_UNDO"));
+    }
+
+    private JsonNode order(UUID id) throws Exception {
+        return json(get("/v1/orders/" + id));
+    }
+}
