@@ -19,6 +19,9 @@ public final class CardClients {
     /** Longer than the sandbox keeps a refund pending or delays a request. */
     private static final Duration PROVIDER_DELAYS = Duration.ofMinutes(2);
 
+    /** One in so many clients makes several attempts with one reference. */
+    private static final int ONE_BASKET_IN = 8;
+
     /**
      * What a client asked for. If the provider did more, ledger and provider could agree and still be wrong.
      *
@@ -55,7 +58,11 @@ public final class CardClients {
     void serve(ShopClient shop, String number, Random random) {
         SandboxAccount provider =
                 Objects.requireNonNull(connections.get(shop.merchantId())).account();
-        new CardClient(shop, provider, new CardOperator(services), intents, number, random).run();
+        if (random.nextInt(ONE_BASKET_IN) == 0) {
+            new BasketClient(shop, provider, intents, number).run(random);
+        } else {
+            new CardClient(shop, provider, new CardOperator(services), intents, number, random).run();
+        }
     }
 
     /** Ends the provider's faults, and lets it finish its pending work. */

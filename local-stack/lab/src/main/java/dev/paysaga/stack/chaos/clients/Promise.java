@@ -26,6 +26,10 @@ public sealed interface Promise {
             return payer.isEmpty();
         }
 
+        Terms byCardInstead() {
+            return new Terms(merchant, outTradeNo, "", currency, sku, quantity, amount);
+        }
+
         /** The merchant and its order number. */
         public String key() {
             return merchant + "/" + outTradeNo;

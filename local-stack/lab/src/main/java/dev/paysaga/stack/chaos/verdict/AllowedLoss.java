@@ -19,7 +19,10 @@ record AllowedLoss(List<Failover> failovers, Published published) {
 
     boolean covers(Promise promise) {
         return switch (promise) {
-            case Promise.Accepted order -> duringLag("order", order) && !published.has(order.orderId(), "OrderPlaced");
+            case Promise.Accepted order ->
+                duringLag("order", order)
+                        && !published.has(order.orderId(), "OrderPlaced")
+                        && !published.has(order.orderId(), "OrderQueued");
             case Promise.Cancel cancel ->
                 duringLag("order", cancel)
                         && !published.has(cancel.orderId(), cancel.accepted() ? "OrderCanceled" : "OrderConfirmed");

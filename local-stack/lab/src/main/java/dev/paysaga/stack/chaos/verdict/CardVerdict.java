@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Lets the card payments of a run settle, and audits them.
@@ -139,7 +140,25 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
         counts.put(
                 "  net cents in the ledger",
                 sum(audit.ledger().values(), posted -> posted.captured() - posted.refunded() - posted.withdrawn()));
-        return audit.differences();
+        var baskets = new BasketAudit(attempts(), audit.provider());
+        counts.put("orders with a reference", (long) baskets.attempts().size());
+        counts.put("  replaced", baskets.count("REPLACED"));
+        counts.put("  already paid", baskets.count("ALREADY_PAID"));
+        return Stream.concat(audit.differences().stream(), baskets.differences().stream())
+                .toList();
+    }
+
+    private List<BasketAudit.Attempt> attempts() throws SQLException {
+        var attempts = new ArrayList<BasketAudit.Attempt>();
+        try (Connection order = databases.connect("order")) {
+            Sql.each(
+                    order,
+                    "select order_id, merchant_id || '/' || reference, state, reason from orders where reference is not null and merchant_id like ?",
+                    List.of(merchants + "%"),
+                    row -> attempts.add(new BasketAudit.Attempt(
+                            row.getString(1), row.getString(2), row.getInt(3), row.getString(4))));
+        }
+        return attempts;
     }
 
     /** Imports each merchant's statements. Call it last, since it adds a payout and a fee to the provider's books. */

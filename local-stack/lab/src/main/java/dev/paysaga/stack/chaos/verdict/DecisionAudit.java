@@ -40,6 +40,7 @@ final class DecisionAudit {
     private static final Map<String, String> EFFECTS = Map.of("order", """
             with own as (select * from orders where merchant_id like ?)
             select order_id, 'OrderPlaced', '', amount from own
+            union all select order_id, 'OrderQueued', '', amount from own where reference is not null
             union all select order_id, 'OrderConfirmed', '', coalesce(captured_amount, 0) from own where state in (30, 40, 60, 61, 62)
             union all select order_id, 'OrderCanceled', '', 0 from own where state in (50, 51)
             union all select order_id, 'RefundRequested', refund_no, r.amount from refunds r join own using (order_id)
@@ -56,6 +57,7 @@ final class DecisionAudit {
 
     private static final String[] WITH_EFFECT = {
         "OrderPlaced",
+        "OrderQueued",
         "OrderConfirmed",
         "OrderCanceled",
         "RefundRequested",
