@@ -8,7 +8,7 @@
 @template.shop.layout(title = "Shop", demo = demo, content = @`
 <h1>Everything for a good cup of tea</h1>
 @if(!open.isEmpty())
-<p class="notice" id="open-order">Your last order is not complete yet. <a href="${Order.path(open)}">Check it</a> before you order the same items again.</p>
+<p class="notice" id="open-order">The payment of your last order is still processing. <a href="${Order.path(open)}">Check it</a> before you order the same items again.</p>
 @endif
 <div class="store">
   <ul class="products">

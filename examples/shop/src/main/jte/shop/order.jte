@@ -1,43 +1,44 @@
+@import dev.example.shop.Basket
 @import dev.example.shop.Money
 @import dev.example.shop.Order
 @import java.util.List
 @param Order order
 @param List<String> webhooks
-@param boolean earlier
 @param boolean returned
-@param boolean kept
+@param Basket basket
 @param boolean demo
-@template.shop.layout(title = "Order " + order.outTradeNo(), demo = demo, content = @`
+@template.shop.layout(title = "Order " + order.number(), demo = demo, content = @`
 <div class="narrow">
-  <h1>Order <span>${order.outTradeNo()}</span></h1>
-  @if(earlier)
-  <p class="notice">You had already ordered this basket, with different items or a different payment method. This is that order; no second one was placed.</p>
-  @endif
+  <h1>Order <span>${order.number()}</span></h1>
   <section class="card" id="progress" aria-live="polite" data-live>
     <span class="status" data-status="${order.status()}">${order.status()}</span>
     <h2>${order.summary(returned)}</h2>
     @if(order.detail() != null)
     <p>${order.detail()}</p>
     @endif
-    @if(order.nextAction() != null && !returned)
+    @if(order.status().equals("PROCESSING"))
+    <p>A direct debit or voucher takes a few business days. Your items are reserved, and we ship them once the money has arrived. Please do not pay again.</p>
+    @if(order.nextAction() != null)
+    <a class="button" id="instructions" href="${order.nextAction().url()}">Show the payment instructions</a>
+    @endif
+    @elseif(order.nextAction() != null && !returned)
     <a class="button" id="payment-page" href="${order.nextAction().url()}">Continue to payment</a>
-    <form method="post" action="/cancel" id="cancel">
-      <input type="hidden" name="number" value="${order.outTradeNo()}">
-      <button class="quiet">${kept ? "Cancel and keep my basket" : "Cancel this order"}</button>
-    </form>
-    @elseif(order.status().equals("PROCESSING"))
-    <p>A direct debit or bank transfer takes a few business days. Your items are reserved, and we ship them once the money has arrived. Please do not pay again.</p>
+    <p><a href="/#basket">Change the basket or the payment method</a></p>
     @elseif(order.status().equals("CANCELING"))
     <p>If you have already paid, you will get a refund. For a direct debit, that can take a few business days.</p>
-    @elseif(order.isCanceled() && kept)
-    <a class="button" href="/#basket">Back to your basket</a>
+    @elseif(order.mayPayAgain())
+    <form method="post" action="/checkout" id="again">
+      <input type="hidden" name="basket" value="${basket.text()}">
+      <input type="hidden" name="method" value="provider">
+      <button>Try again by card or bank</button>
+    </form>
     @endif
     @if(order.refundable() > 0 && !webhooks.isEmpty() && webhooks.getLast().equals("order.refund_failed"))
     <p class="notice">Your last refund failed. Please contact us.</p>
     @endif
     @if(order.refundable() > 0)
     <form method="post" action="/refund" id="refund">
-      <input type="hidden" name="number" value="${order.outTradeNo()}">
+      <input type="hidden" name="number" value="${order.number()}">
       <input type="hidden" name="version" value="${order.version()}">
       <button class="quiet">Refund ${Money.format(order.refundable(), order.currency())}</button>
     </form>

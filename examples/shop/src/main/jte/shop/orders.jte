@@ -9,7 +9,7 @@
   <div class="card">
     @for(Order order : orders)
     <div class="line">
-      <a href="${Order.path(order.outTradeNo())}">${order.outTradeNo()}</a>
+      <a href="${Order.path(order.number())}">${order.outTradeNo()}</a>
       <span class="status" data-status="${order.status()}">${order.status()}</span>
       <span class="amount">${Money.format(order.amount(), order.currency())}</span>
     </div>

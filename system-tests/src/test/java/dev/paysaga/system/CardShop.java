@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -221,10 +222,11 @@ final class CardShop implements AutoCloseable {
                 .isEmpty());
     }
 
-    void awaitOneWebhook(String type) {
-        eventually(() -> assertThat(webhooks.values())
-                .filteredOn(body -> body.contains('"' + type + '"'))
-                .hasSize(1));
+    /** @return its body */
+    String awaitOneWebhook(String type) {
+        Predicate<String> ofType = body -> body.contains('"' + type + '"');
+        eventually(() -> assertThat(webhooks.values()).filteredOn(ofType).hasSize(1));
+        return webhooks.values().stream().filter(ofType).findFirst().orElseThrow();
     }
 
     /** Ledger and provider agree on the balance, and nothing is payable, held, reserved or left to an operator. */

@@ -102,8 +102,7 @@ class ShopBrowserIT {
         click(By.linkText("Back to the shop"));
         see("#progress", "Waiting for your payment");
         inspect("turned-back");
-        click(button("Cancel and keep my basket"));
-        click(By.linkText("Back to your basket"));
+        click(By.linkText("Change the basket or the payment method"));
 
         payForCup("ideal");
         see("#progress .status", "PAID");
@@ -134,8 +133,8 @@ class ShopBrowserIT {
         inspect("open-order");
         click(By.linkText("Check it"));
         sandbox.failDebit(failing);
-        click(By.linkText("Back to your basket"));
-        see("#basket", "1 × Stoneware cup");
+        see("#again", "Try again");
+        inspect("failed");
         assertThat(acme.stock("cup").number("reserved")).isZero();
         assertThat(acme.stock("cup").number("onHand")).isEqualTo(onHand - 2);
         assertThat(browser.problems()).isEmpty();

@@ -32,8 +32,9 @@ class ShopIT {
 
         String page = pages.getFirst();
         assertThat(pages).containsOnly(page);
-        assertThat(visitor.checkOut(basket, "provider")).isEqualTo(page + "&earlier=true");
         visitor.awaitText(page, "order.paid");
+        assertThat(visitor.checkOut(basket, "provider")).isEqualTo(page);
+        visitor.awaitText(page, "Thank you");
         assertThat(wallet()).isEqualTo(before - 600);
 
         String refund = visitor.refundForm(page);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * A basket, kept in the browser as text such as {@code S-0A1B2C3D4E5F6071.tea-2.cup-1}. The text has no prices, so a customer cannot
  * change them.
  *
- * @param number the number of the order that this basket becomes. It is chosen before the checkout, so that every retry has the same one
+ * @param number the reference of all orders for this basket, of which Paysaga lets one be paid
  */
 public record Basket(String number, List<Line> lines) {
     public static final int MAX_QUANTITY = 99;
@@ -44,6 +44,16 @@ public record Basket(String number, List<Line> lines) {
         }));
     }
 
+    /** The basket that this order was placed for. */
+    static Basket of(Order order) {
+        return of(
+                order.number(),
+                product -> order.lines().stream()
+                        .filter(line -> line.sku().equals(product.sku()))
+                        .mapToInt(line -> (int) line.quantity())
+                        .sum());
+    }
+
     private static Basket of(String number, ToIntFunction<Product> quantity) {
         return new Basket(
                 number,
@@ -55,11 +65,6 @@ public record Basket(String number, List<Line> lines) {
 
     Basket with(String sku, int quantity) {
         return of(number, product -> product.sku().equals(sku) ? quantity : quantity(product));
-    }
-
-    /** With at least the other basket's items. Adding them twice changes nothing. */
-    Basket with(Basket other) {
-        return of(number, product -> Math.max(quantity(product), other.quantity(product)));
     }
 
     public int quantity(Product product) {

@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields of Paysaga's order that the shop uses. Amounts are in minor units.
  *
+ * @param reference the number of its basket
  * @param reason why the order was canceled
  * @param detail the same in words
  * @param version grows with each change
- * @param nextAction null unless the customer can pay on the provider's page now
+ * @param nextAction null unless the customer can pay on the provider's page now, or has a voucher to pay
  * @param atRisk whether a fraud review or a dispute speaks against shipping
  */
 public record Order(
         UUID orderId,
         String outTradeNo,
+        @Nullable String reference,
         String status,
         @Nullable String reason,
         @Nullable String detail,
@@ -36,7 +38,12 @@ public record Order(
 
     public record NextAction(String url) {}
 
-    /** The shop's page for an order number. */
+    /** The number that the customer sees. */
+    public String number() {
+        return reference == null ? outTradeNo : reference;
+    }
+
+    /** The shop's page for a basket's number. */
     public static String path(String number) {
         return "/order?number=" + URLEncoder.encode(number, UTF_8);
     }
@@ -51,12 +58,16 @@ public record Order(
         return Set.of("PAID", "PARTIALLY_REFUNDED").contains(status) ? capturedAmount - refundedAmount : 0;
     }
 
-    /** Only then may the customer pay for its items again. While it is CANCELING, its payment can still be processing. */
-    public boolean isCanceled() {
-        return status.equals("CANCELED") && !wasPaidBefore();
+    /** Whether the customer has paid, or the payment is processing. */
+    public boolean hasPayment() {
+        return !Set.of("CREATED", "STOCK_RESERVED", "CANCELING", "CANCELED").contains(status);
     }
 
-    /** A restore has lost the payment of an earlier order with this number. Staff have a work order for it. */
+    public boolean mayPayAgain() {
+        return status.equals("CANCELED") && reference != null && !wasPaidBefore();
+    }
+
+    /** Another order of this basket has the customer's money. */
     public boolean wasPaidBefore() {
         return "ALREADY_PAID".equals(reason);
     }

@@ -66,7 +66,6 @@ public final class Shop implements AutoCloseable {
         routes.put("POST /checkout", storefront::checkout);
         routes.put("GET /order", storefront::order);
         routes.put("GET /orders", storefront::orders);
-        routes.put("POST /cancel", storefront::cancel);
         routes.put("POST /refund", storefront::refund);
         routes.put(WEBHOOKS, webhooks::receive);
         server = HttpServer.create(settings.address(), 0);

@@ -5,22 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The shop's pages and forms. Orders are stored in Paysaga, and the basket in a cookie. */
 final class Storefront {
     private static final String BASKET = "shop-basket";
 
-    /** The basket of the latest order, until that order is paid or canceled. */
-    private static final String ORDERED = "shop-ordered";
+    /** The number of a basket that was checked out. Only for that one does the catalog ask Paysaga. */
+    private static final String CHECKED_OUT = "shop-checked-out";
 
-    /** The basket was ordered before, with other items or another payment method. */
-    private static final Set<String> ALREADY_ORDERED = Set.of("idempotency-key-reused", "out-trade-no-conflict");
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Settings settings;
     private final Paysaga paysaga;
@@ -32,25 +32,17 @@ final class Storefront {
         this.webhooks = webhooks;
     }
 
-    /** The items of a canceled order return to the basket, which has a new number by now. */
+    /** The basket stays until it is paid, so the customer can change it or pay in another way. */
     void catalog(Exchange exchange) throws IOException {
         Basket basket = basket(exchange);
-        Optional<Basket> ordered = Basket.parse(exchange.cookie(ORDERED));
-        if (ordered.isPresent()) {
-            Order order = findIfAvailable(ordered.get().number());
-            if (order != null && order.isCanceled()) {
-                basket = basket.with(ordered.get());
-                exchange.setCookie(BASKET, basket.text());
-            }
-            if (order != null && (order.isCanceled() || order.wasPaidBefore() || order.capturedAmount() > 0)) {
-                exchange.setCookie(ORDERED, "");
-                ordered = Optional.empty();
-            }
+        Order order = exchange.cookie(CHECKED_OUT).equals(basket.number()) ? findIfAvailable(basket.number()) : null;
+        if (order != null && (order.hasPayment() || order.wasPaidBefore())) {
+            basket = Basket.empty();
+            exchange.setCookie(BASKET, basket.text());
         }
+        boolean processing = order != null && order.status().equals("PROCESSING");
         exchange.page(
-                200,
-                "catalog",
-                Map.of("basket", basket, "open", ordered.map(Basket::number).orElse("")));
+                200, "catalog", Map.of("basket", basket, "open", order != null && processing ? order.number() : ""));
     }
 
     /** The form has the new quantity, not a difference, so that sending it twice changes nothing. */
@@ -62,8 +54,8 @@ final class Storefront {
     }
 
     /**
-     * The basket's number is both the order number and the idempotency key. So a double click, a reload, the back button and a second tab
-     * all lead to one order.
+     * Each checkout is a new order, with the basket's number as its reference. Paysaga replaces an unpaid one and refuses a second
+     * payment, so a double click, a reload, a second tab and a changed basket need no code here.
      */
     void checkout(Exchange exchange) throws IOException {
         Basket basket = Basket.parse(exchange.parameter("basket", ".+"))
@@ -71,33 +63,23 @@ final class Storefront {
                 .orElseThrow(() -> new Exchange.Failure(400, "The basket is empty."));
         boolean atProvider =
                 !exchange.parameter("method", "provider|card|wallet").equals("wallet");
-        String page = Order.path(basket.number());
-        try {
-            paysaga.post("/v1/orders", basket.number(), orderRequest(basket, atProvider, exchange));
-            page += atProvider ? "#pay" : "";
-        } catch (Paysaga.Refused refused) {
-            if (!ALREADY_ORDERED.contains(refused.problem())) {
-                throw refused;
-            }
-            page += "&earlier=true";
-        }
-        // Only now: while the outcome is unknown, the basket must keep its number.
-        if (basket(exchange).number().equals(basket.number())) {
-            exchange.setCookie(BASKET, Basket.empty().text());
-            exchange.setCookie(ORDERED, basket.text());
-        }
-        exchange.redirect(page);
+        String attempt = basket.number() + "-" + HexFormat.of().withUpperCase().toHexDigits(RANDOM.nextInt());
+        exchange.setCookie(CHECKED_OUT, basket.number());
+        paysaga.post("/v1/orders", attempt, orderRequest(attempt, basket, atProvider, exchange));
+        exchange.redirect(Order.path(basket.number()) + (atProvider ? "#pay" : ""));
     }
 
-    private Map<String, Object> orderRequest(Basket basket, boolean atProvider, Exchange exchange) {
+    private Map<String, Object> orderRequest(String attempt, Basket basket, boolean atProvider, Exchange exchange) {
         var order = new HashMap<String, Object>();
-        order.put("outTradeNo", basket.number());
+        order.put("outTradeNo", attempt);
+        order.put("reference", basket.number());
         order.put("currency", Product.CURRENCY);
         order.put("lines", basket.lines().stream().map(Storefront::orderLine).toList());
         if (atProvider) {
             String page = settings.publicUrl() + Order.path(basket.number());
             var payment = new HashMap<>(
                     Map.of("method", "CHECKOUT", "returnUrl", page + "&returned=true", "cancelUrl", page));
+            payment.put("description", "Your basket " + basket.number());
             exchange.language().ifPresent(language -> payment.put("locale", language));
             order.put("payment", payment);
         } else {
@@ -121,21 +103,10 @@ final class Storefront {
                         order,
                         "webhooks",
                         webhooks.about(order.orderId()),
-                        "earlier",
-                        !exchange.parameter("earlier", ".*").isEmpty(),
                         "returned",
                         !exchange.parameter("returned", ".*").isEmpty(),
-                        "kept",
-                        exchange.cookie(ORDERED).startsWith(order.outTradeNo() + ".")));
-    }
-
-    /** Only while the order waits for the customer: an outdated form must not cancel a payment that is processing. */
-    void cancel(Exchange exchange) throws IOException {
-        Order order = find(exchange);
-        if (order.nextAction() != null) {
-            paysaga.post("/v1/orders/" + order.orderId() + "/cancel", "C-" + order.orderId(), Map.of());
-        }
-        exchange.redirect(Order.path(order.outTradeNo()));
+                        "basket",
+                        Basket.of(order)));
     }
 
     void orders(Exchange exchange) throws IOException {
@@ -153,7 +124,7 @@ final class Storefront {
                     refundNo,
                     Map.of("refundNo", refundNo, "amount", order.refundable()));
         }
-        exchange.redirect(Order.path(order.outTradeNo()));
+        exchange.redirect(Order.path(order.number()));
     }
 
     private Order find(Exchange exchange) {
@@ -161,9 +132,15 @@ final class Storefront {
         return find(number).orElseThrow(() -> new Exchange.Failure(404, "There is no order " + number + "."));
     }
 
+    /** The basket's order that has a payment, or else its newest. An order that another program placed may have no reference. */
     private Optional<Order> find(String number) {
-        return list("/v1/orders?outTradeNo=" + URLEncoder.encode(number, UTF_8)).stream()
-                .findFirst();
+        String query = URLEncoder.encode(number, UTF_8);
+        List<Order> attempts = list("/v1/orders?limit=100&reference=" + query);
+        return attempts.stream()
+                .filter(Order::hasPayment)
+                .findFirst()
+                .or(() -> attempts.stream().findFirst())
+                .or(() -> list("/v1/orders?outTradeNo=" + query).stream().findFirst());
     }
 
     /** The catalog works without Paysaga. */

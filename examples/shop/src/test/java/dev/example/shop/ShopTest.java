@@ -28,7 +28,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,10 +44,11 @@ class ShopTest {
     private static final String NUMBER = "S-0123456789ABCDEF";
     private static final String BASKET = NUMBER + ".tea-2.cup-1";
     private static final String CHECKOUT = "method=wallet&basket=" + BASKET;
+    private static final String CHECKED_OUT = "shop-basket=" + BASKET + "; shop-checked-out=" + NUMBER;
     private static final String PAGE = "/order?number=" + NUMBER;
 
     private static final String ORDERS = """
-            {"orders": [{"orderId": "%s", "outTradeNo": "%s", "status": "PARTIALLY_REFUNDED", "currency": "EUR", "amount": 1500,
+            {"orders": [{"orderId": "%s", "outTradeNo": "S-1", "reference": "%s", "status": "PARTIALLY_REFUNDED", "currency": "EUR", "amount": 1500,
               "capturedAmount": 1500, "refundedAmount": 300, "version": 7, "newField": 1,
               "lines": [{"sku": "tea", "description": "<b>Tea</b>", "quantity": 5, "unitPrice": 300}]}]}
             """.formatted(ORDER_ID, NUMBER);
@@ -112,22 +112,23 @@ class ShopTest {
     }
 
     @Test
-    void every_attempt_of_a_checkout_is_the_same_request_with_the_prices_of_the_catalog() throws Exception {
+    void a_checkout_is_retried_as_one_order_and_the_next_is_another_with_the_same_reference() throws Exception {
         replies.addAll(List.of(new Reply(0, ""), new Reply(502, "<html>"), problem(409, "request-in-progress")));
 
         HttpResponse<String> first = post("/checkout", CHECKOUT, "Cookie", "other=1; shop-basket=" + BASKET);
         HttpResponse<String> second = post("/checkout", CHECKOUT + "&unitPrice=1");
 
         assertThat(List.of(first, second)).map(ShopTest::location).containsOnly(PAGE);
-        assertThat(first.headers().firstValue("Set-Cookie").orElseThrow()).doesNotContain(NUMBER, "tea");
-        assertThat(posts)
-                .hasSize(5)
-                .containsOnly(new Post(NUMBER, "Bearer secret", posts.getFirst().body()));
-        assertThat(Paysaga.JSON.readTree(posts.getFirst().body())).isEqualTo(Paysaga.JSON.readTree("""
-                {"outTradeNo": "S-0123456789ABCDEF", "payerAccountId": "wallet-1", "currency": "EUR", "lines": [
-                  {"sku": "tea", "description": "Green tea", "quantity": 2, "unitPrice": 300},
-                  {"sku": "cup", "description": "Stoneware cup", "quantity": 1, "unitPrice": 900}]}
-                """));
+        assertThat(posts).hasSize(5);
+        assertThat(posts.subList(0, 4)).containsOnly(posts.getFirst()).doesNotContain(posts.getLast());
+        for (Post post : posts) {
+            assertThat(post.token()).isEqualTo("Bearer secret");
+            assertThat(Paysaga.JSON.readTree(post.body())).isEqualTo(Paysaga.JSON.readTree("""
+                    {"outTradeNo": "%s", "reference": "S-0123456789ABCDEF", "payerAccountId": "wallet-1", "currency": "EUR", "lines": [
+                      {"sku": "tea", "description": "Green tea", "quantity": 2, "unitPrice": 300},
+                      {"sku": "cup", "description": "Stoneware cup", "quantity": 1, "unitPrice": 900}]}
+                    """.formatted(post.key())));
+        }
     }
 
     @Test
@@ -142,20 +143,22 @@ class ShopTest {
         HttpResponse<String> checkout = post("/checkout", CHECKOUT, "Cookie", "shop-basket=" + BASKET);
         HttpResponse<String> change = post("/basket", "sku=tea&quantity=0", "Cookie", "shop-basket=" + BASKET);
 
-        assertThat(get("/", "Cookie", "shop-ordered=" + BASKET).body()).contains("Your last order is not complete");
         assertThat(checkout.statusCode()).isEqualTo(503);
-        assertThat(checkout.headers().firstValue("Set-Cookie")).isEmpty();
+        assertThat(checkout.headers().allValues("Set-Cookie"))
+                .singleElement()
+                .asString()
+                .startsWith("shop-checked-out=" + NUMBER);
+        assertThat(get("/", "Cookie", CHECKED_OUT).body()).contains(BASKET);
         assertThat(change.headers().firstValue("Set-Cookie").orElseThrow())
                 .startsWith("shop-basket=" + NUMBER + ".cup-1;");
     }
 
-    @ParameterizedTest
-    @CsvSource({"422, idempotency-key-reused", "409, out-trade-no-conflict"})
-    void a_basket_that_was_ordered_with_other_content_leads_to_that_order(int status, String type) throws Exception {
-        replies.add(problem(status, type));
+    @Test
+    void the_page_of_a_basket_shows_its_paid_order_and_not_a_later_attempt() throws Exception {
+        orders = ORDERS.replace(
+                "[{\"orderId\"", "[{\"status\": \"CANCELED\", \"reason\": \"ALREADY_PAID\"}, {\"orderId\"");
 
-        assertThat(get(location(post("/checkout", CHECKOUT))).body()).contains("no second one was placed");
-        assertThat(posts).hasSize(1);
+        assertThat(get(PAGE).body()).contains("Partially refunded");
     }
 
     @ParameterizedTest
@@ -173,45 +176,29 @@ class ShopTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # status,       query,          text,                     offers, cancels, basket
-            STOCK_RESERVED, '',             Waiting for your payment, true,   true,    ordered
-            STOCK_RESERVED, &returned=true, Confirming your payment,  false,  true,    ordered
-            PROCESSING,     '',             do not pay again,         false,  false,   ordered
-            CANCELING,      '',             you will get a refund,    false,  false,   ordered
-            CANCELED,       &returned=true, Back to your basket,      false,  false,   back
-            ALREADY_PAID,   '',             You have already paid,    false,  false,   sold
-            PAID,           &returned=true, Thank you,                false,  false,   sold
+            # status,       query,          text,                     offers, keeps the basket
+            STOCK_RESERVED, '',             Waiting for your payment, true,   true
+            STOCK_RESERVED, &returned=true, Confirming your payment,  false,  true
+            PROCESSING,     &returned=true, payment instructions,     true,   false
+            CANCELING,      '',             you will get a refund,    false,  true
+            CANCELED,       &returned=true, S-0123456789ABCDEF.tea-5, false,  true
+            ALREADY_PAID,   '',             You have already paid,    false,  false
+            PAID,           &returned=true, Thank you,                false,  false
             """)
-    void the_basket_returns_only_when_its_payment_can_no_longer_succeed(
-            String status, String query, String text, boolean offers, boolean cancels, String basket) throws Exception {
-        String action = status.equals("STOCK_RESERVED") ? "{\"url\": \"https://pay.example/1\"}" : "null";
+    void the_basket_stays_until_it_has_a_payment(
+            String status, String query, String text, boolean offers, boolean keeps) throws Exception {
+        String action = status.matches("STOCK_RESERVED|PROCESSING") ? "{\"url\": \"https://pay.example/1\"}" : "null";
         orders = ORDERS.replace(
                         "PARTIALLY_REFUNDED", status.replace("ALREADY_PAID", "CANCELED\", \"reason\": \"ALREADY_PAID"))
-                .replace("\"newField\": 1", "\"nextAction\": " + action)
-                .replace("\"capturedAmount\": 1500", "\"capturedAmount\": " + (status.equals("PAID") ? 1500 : 0));
-        String cookies =
-                post("/checkout", CHECKOUT, "Cookie", "shop-basket=" + BASKET)
-                        .headers()
-                        .allValues("Set-Cookie")
-                        .stream()
-                        .map(cookie -> cookie.split(";", 2)[0])
-                        .collect(Collectors.joining("; "));
+                .replace("\"newField\": 1", "\"nextAction\": " + action);
 
-        String page = get(PAGE + query, "Cookie", cookies).body();
-        HttpResponse<String> catalog = get("/", "Cookie", cookies);
-        post("/cancel", "number=" + NUMBER);
+        String page = get(PAGE + query).body();
+        String catalog = get("/", "Cookie", CHECKED_OUT).body();
 
         assertThat(page).contains(text);
         assertThat(page.contains("pay.example")).isEqualTo(offers);
-        assertThat(posts).hasSize(cancels ? 2 : 1);
-        assertThat(catalog.body().contains("Your last order is not complete")).isEqualTo(basket.equals("ordered"));
-        assertThat(catalog.body().contains("Pay 15.00 EUR")).isEqualTo(basket.equals("back"));
-        assertThat(catalog.body())
-                .doesNotContain(BASKET)
-                .isEqualTo(get("/", "Cookie", cookies).body());
-        assertThat(catalog.headers().allValues("Set-Cookie").stream()
-                        .anyMatch(cookie -> cookie.startsWith("shop-ordered=;")))
-                .isEqualTo(!basket.equals("ordered"));
+        assertThat(catalog.contains(BASKET)).isEqualTo(keeps);
+        assertThat(catalog.contains("still processing")).isEqualTo(status.equals("PROCESSING"));
     }
 
     @Test
