@@ -117,7 +117,7 @@ class BasketsIT {
                                 "-s",
                                 processing.body().at("/nextAction/url").asText())
                         .output())
-                .contains("Your voucher", "One &lt;cup&gt;");
+                .contains("Your voucher", "One &lt;cup>");
         assertThat(SERVICES.get("order", "/v1/payments/" + voucher, key)
                         .body()
                         .at("/payer/method")
