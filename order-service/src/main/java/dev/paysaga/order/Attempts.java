@@ -26,9 +26,8 @@ final class Attempts {
 
     /** Starts or cancels the order that is queued behind this one, if this one has its outcome. */
     static void dequeueBehind(Order earlier, LockedOrders orders, Cause cause) {
-        for (Order other : orders.withReferenceOf(earlier.terms())) {
-            References.dequeue(other, earlier).ifPresent(step -> record(step, orders, cause, null));
-        }
+        References.dequeueBehind(earlier, orders.withReferenceOf(earlier.terms()))
+                .forEach(step -> record(step, orders, cause, null));
     }
 
     /** Later than the earlier orders, even in the same millisecond or on a replica whose clock is behind. */

@@ -11,7 +11,6 @@ import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.Reactions;
-import dev.paysaga.order.domain.References;
 import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
@@ -76,11 +75,17 @@ final class OrderRecovery implements StateRecovery {
         Integer count = transaction.execute(status -> {
             var duplicates = new HashMap<UUID, Order>();
             Set<UUID> placed = place(byOrder, duplicates);
-            int changed = follow(byOrder, placed);
+            LockedOrders followed = store.lock(byOrder.keySet(), List.of(), List.of());
+            int changed = follow(followed, byOrder, placed);
             duplicates.forEach(this::undo);
-            placed.stream()
-                    .filter(orderId -> !duplicates.containsKey(orderId) && hasReference(byOrder, orderId))
-                    .forEach(this::undoRivals);
+            for (Order order : followed.all()) {
+                List<PublishedEvent> published = byOrder.get(order.orderId());
+                if (published != null
+                        && order.terms().reference() != null
+                        && !duplicates.containsKey(order.orderId())) {
+                    undoRivals(order.orderId(), order.terms(), bodies(published));
+                }
+            }
             return placed.size() + changed;
         });
         return count == null ? 0 : count;
@@ -108,30 +113,21 @@ final class OrderRecovery implements StateRecovery {
         workOrders.openDuplicate(canceled.order(), twin);
     }
 
-    private static boolean hasReference(Map<UUID, List<PublishedEvent>> events, UUID orderId) {
-        return PublishedHistory.placed(bodies(events.getOrDefault(orderId, List.of())))
-                .filter(placed -> placed.order().terms().reference() != null)
-                .isPresent();
-    }
-
     /**
-     * Requests can be accepted before a loss is found. The ids of a reference grow, so a later order that is not restored itself was
-     * placed without knowledge of this one.
+     * Requests can be accepted before a loss is found. The ids of a reference grow, so a later order that is not restored itself may have
+     * been placed without knowledge of these events.
      */
-    private void undoRivals(UUID orderId) {
-        Terms terms = store.lock(orderId).find(orderId).orElseThrow().terms();
+    private void undoRivals(UUID orderId, Terms terms, List<SpecificRecord> published) {
         LockedOrders orders = store.lock(terms.number(), requireNonNull(terms.scopedReference()));
         for (Order rival : orders.withReferenceOf(terms)) {
-            Order restored = orders.find(orderId).orElseThrow();
+            Order recovered = orders.find(orderId).orElseThrow();
             if (rival.orderId().compareTo(orderId) > 0
-                    && References.holdsReference(restored)
-                    && (rival.isQueued() || References.holdsReference(rival))
+                    && PublishedHistory.undoRival(recovered, published, rival).orElse(null) instanceof Decision undone
                     && !store.wasRestored(rival.orderId(), RECOVERY)) {
-                Decision undone = PublishedHistory.undoRival(restored, rival);
                 UUID cause = EventIds.derive(undone.order().orderId(), OrderService.SERVICE, "Duplicate", 0);
                 orders.record(cause, RECOVERY, undone);
                 outbox.append(Announcement.of(cause, undone.events()));
-                workOrders.openRival(restored, rival, undone.order());
+                workOrders.openRival(recovered, rival, undone.order());
             }
         }
         store.save(orders);
@@ -172,8 +168,7 @@ final class OrderRecovery implements StateRecovery {
      *
      * @return how many orders changed, without those that were just restored
      */
-    private int follow(Map<UUID, List<PublishedEvent>> events, Set<UUID> placed) {
-        LockedOrders orders = store.lock(events.keySet(), List.of(), List.of());
+    private int follow(LockedOrders orders, Map<UUID, List<PublishedEvent>> events, Set<UUID> placed) {
         for (Order locked : orders.all()) {
             var left = new ArrayList<>(events.getOrDefault(locked.orderId(), List.of()));
             Order now = locked;

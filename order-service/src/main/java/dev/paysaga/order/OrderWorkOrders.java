@@ -100,7 +100,7 @@ final class OrderWorkOrders {
                         undone.orderId(),
                         undone.merchantId(),
                         "Reference " + rival.terms().reference() + " has two orders: "
-                                + restored.terms().outTradeNo() + ", which the database had lost, and "
+                                + restored.terms().outTradeNo() + ", of which the database had lost events, and "
                                 + rival.terms().outTradeNo() + ". Order "
                                 + undone.terms().outTradeNo()
                                 + (canceled

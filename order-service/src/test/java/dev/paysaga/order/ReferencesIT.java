@@ -7,8 +7,10 @@ import dev.paysaga.events.OrderClosed;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderProcessing;
 import dev.paysaga.events.OrderQueued;
 import dev.paysaga.events.OrderRequested;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentProcessing;
@@ -28,6 +30,7 @@ import org.apache.avro.specific.SpecificRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
@@ -188,9 +191,7 @@ class ReferencesIT extends OrderTestBase {
         UUID first = EventIds.next(System.currentTimeMillis() - 2);
         UUID second = EventIds.next(System.currentTimeMillis() - 1);
         // In the order in which the recovery may meet them.
-        recover(
-                second,
-                new OrderQueued(second, merchant, "T-2", "w", "EUR", 600L, TEAS, null, null, null, "B-1", first));
+        recover(second, queued(second, "T-2", first));
         recover(
                 first,
                 placed(first, "T-1"),
@@ -235,6 +236,78 @@ class ReferencesIT extends OrderTestBase {
                         .map(order -> order.get("status").asString()))
                 .containsExactly(lostBecomes, newBecomes);
         assertThat(published(lostIsPaid ? later : lost)).endsWith("OrderCanceled", "WorkOrderOpened");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_lost_queued_order_gives_way_to_a_newer_one(boolean newerHasStarted) throws Exception {
+        UUID first = payable("T-1");
+        UUID lost = EventIds.next(EventIds.time(first) + 1);
+        UUID newer = attempt("T-3");
+        if (newerHasStarted) {
+            replaced(first);
+        }
+
+        recover(lost, queued(lost, "T-2", first));
+        replaced(first);
+
+        assertThat(published(lost)).containsExactly("OrderCanceled", "WorkOrderOpened");
+        assertThat(published(newer)).containsExactly("OrderQueued", "OrderPlaced");
+    }
+
+    @Test
+    void of_two_restored_orders_in_one_queue_only_the_newer_one_starts() throws Exception {
+        UUID first = payable("T-1");
+        UUID second = EventIds.next(EventIds.time(first) + 1);
+        UUID third = EventIds.next(EventIds.time(first) + 2);
+        // The relay had not published that the third one replaced the second.
+        recover(third, queued(third, "T-3", first));
+        recover(second, queued(second, "T-2", first));
+
+        replaced(first);
+
+        assertThat(published(second)).containsExactly("OrderCanceled");
+        assertThat(published(third)).containsExactly("OrderPlaced");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_newer_order_does_not_start_if_the_database_had_lost_that_the_queued_one_took_money(boolean debit)
+            throws Exception {
+        UUID first = payable("T-1");
+        UUID second = attempt("T-2");
+        UUID third = attempt("T-3");
+
+        recover(
+                second,
+                placed(second, "T-2"),
+                debit
+                        ? new OrderProcessing(second, merchant, "T-2", "EUR", 600L, null, null)
+                        : new OrderConfirmed(second, merchant, null, 600L));
+        replaced(first);
+
+        assertThat(published(third)).containsExactly("OrderQueued", "OrderCanceled", "WorkOrderOpened");
+        assertThat(order(third).get("paidOrderId").asString()).isEqualTo(second.toString());
+    }
+
+    @Test
+    void the_recovery_of_an_order_leaves_its_queue_alone() throws Exception {
+        UUID first = attempt("T-1");
+        UUID second = attempt("T-2");
+
+        recover(first, new PageClosureRequested(first, merchant));
+
+        assertThat(published(first)).containsExactly("OrderPlaced");
+        assertThat(published(second)).containsExactly("OrderQueued");
+    }
+
+    private void replaced(UUID id) {
+        poll(new PaymentDeclined(id, merchant, "REPLACED"));
+        end(id);
+    }
+
+    private OrderQueued queued(UUID id, String number, UUID waitsFor) {
+        return new OrderQueued(id, merchant, number, "w", "EUR", 600L, TEAS, null, null, null, "B-1", waitsFor);
     }
 
     private void recover(UUID id, SpecificRecord... events) {

@@ -295,6 +295,11 @@ public record Order(
         return with(next, version + 1);
     }
 
+    /** In the same version, as part of another change. */
+    Order waitingFor(UUID earlier) {
+        return with(new Attempt(earlier, false), version);
+    }
+
     private Order with(Attempt next, int inVersion) {
         return new Order(orderId, terms, status, reason, acks, refunds, inVersion, shortSku, card, risk, facts, next);
     }

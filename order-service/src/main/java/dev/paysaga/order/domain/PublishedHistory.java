@@ -90,18 +90,27 @@ public final class PublishedHistory {
     }
 
     /**
-     * Leaves a reference to one of two orders: a restored one, and one that was placed while the database lacked it. The order that has
-     * the payer's money continues, and otherwise the newer one.
+     * Leaves a reference to one of two orders: a recovered one, and a newer one that was placed while the database lacked that order or
+     * its last steps. The order that has the payer's money continues, and otherwise the newer one.
      *
-     * @return the decision about the other order; without events if both have money
+     * @param published the lost events of the recovered order. If it was confirmed, it has the money, even if it was canceled since
+     * @return the decision about the other order, without events if both have money; empty if they do not compete
      */
-    public static Decision undoRival(Order restored, Order rival) {
-        if (!References.hasMoney(restored)) {
-            return Reactions.startCanceling(restored, Cancellation.REPLACED, null);
+    public static Optional<Decision> undoRival(Order recovered, List<SpecificRecord> published, Order rival) {
+        boolean contradicted = recovered.status().isCanceling()
+                && first(OrderConfirmed.class, published).isPresent();
+        boolean waitsItsTurn =
+                rival.isQueued() && recovered.orderId().equals(rival.attempt().waitsFor());
+        if (!References.competes(rival) || (!contradicted && (waitsItsTurn || !References.competes(recovered)))) {
+            return Optional.empty();
         }
-        return Reactions.cancel(rival) instanceof Outcome.Accepted
-                ? References.alreadyPaid(rival)
-                : Decision.withoutEvents(rival);
+        if (!contradicted && !References.hasMoney(recovered)) {
+            return Optional.of(Reactions.startCanceling(recovered, Cancellation.REPLACED, null));
+        }
+        return Optional.of(
+                Reactions.cancel(rival) instanceof Outcome.Accepted
+                        ? References.alreadyPaid(rival.isQueued() ? rival.waitingFor(recovered.orderId()) : rival)
+                        : Decision.withoutEvents(rival));
     }
 
     /** Whether a request repeats this order if that was restored: an unpaid order comes back without its notifyUrl. */

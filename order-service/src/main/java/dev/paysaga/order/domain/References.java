@@ -78,6 +78,20 @@ public final class References {
         return Optional.of(new Step(REPLACE, closingPage(now.with(Attempt.REPLACED))));
     }
 
+    /** The steps of the orders that are queued behind this one. Only a recovery leaves several, and then the newest replaces the others. */
+    public static List<Step> dequeueBehind(Order earlier, Collection<Order> orders) {
+        List<Order> newestFirst = orders.stream()
+                .filter(order -> order.isQueued()
+                        && earlier.orderId().equals(order.attempt().waitsFor()))
+                .sorted(Comparator.comparing(Order::orderId).reversed())
+                .toList();
+        var steps = new ArrayList<Step>();
+        for (Order order : newestFirst) {
+            (order.equals(newestFirst.getFirst()) ? dequeue(order, earlier) : replace(order)).ifPresent(steps::add);
+        }
+        return steps;
+    }
+
     /** Empty unless the order is queued behind the other one, and that one has its outcome. */
     public static Optional<Step> dequeue(Order now, Order earlier) {
         if (!now.isQueued() || !earlier.orderId().equals(now.attempt().waitsFor())) {
@@ -97,9 +111,9 @@ public final class References {
         return Reactions.startCanceling(now, Cancellation.ALREADY_PAID, null);
     }
 
-    /** Whether no other order with this reference may be started. */
-    public static boolean holdsReference(Order order) {
-        return hasMoney(order) || order.status().awaitsFunds() && !order.isQueued();
+    /** Whether the order has the payer's money, or can still get it. */
+    static boolean competes(Order order) {
+        return hasMoney(order) || order.status().awaitsFunds();
     }
 
     static Decision queue(UUID orderId, Terms terms, UUID waitsFor) {
