@@ -44,7 +44,7 @@ await pay(first, CARD);
 await pay(second, CARD);
 await until(() => basket.payment?.status === 'PAID');
 assert.deepEqual([basket.payment.amount, basket.payment.metadata.revision], [1590, '2']);
-assert.equal(await guide.checkOut(basket), 'https://shop.example/baskets/B%2017%2F%C3%BC');
+assert.equal(await guide.checkOut(basket), 'https://shop.example/baskets/B%2017%2F%C3%BC?already-paid');
 
 assert.equal((await guide.refund(basket, 'R-1', 500)).status, 'COMPLETED');
 assert.equal((await guide.refund(basket, 'R-1', 500)).status, 'COMPLETED');
