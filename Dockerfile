@@ -37,7 +37,7 @@ FROM ${JRE} AS jre
 # Based on the databases' image, so that pg_dump has their version.
 FROM ${POSTGRES} AS cli
 LABEL org.opencontainers.image.title="paysaga cli"
-RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends restic ca-certificates > /dev/null \
+RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends restic ca-certificates openssh-client libnss-wrapper > /dev/null \
     && rm -rf /var/lib/apt/lists/* && install -d -m 1777 /work
 COPY --from=jre /opt/java/openjdk /opt/java/openjdk
 COPY --from=cli-jars /cli /opt/paysaga

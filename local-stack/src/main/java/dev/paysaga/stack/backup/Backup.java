@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -49,9 +50,16 @@ final class Backup implements AutoCloseable {
         String typed = System.getenv("PAYSAGA_PASSPHRASE");
         this.passphrase =
                 (typed != null ? typed : Files.readString(layout.secrets().resolve(PASSPHRASE))).strip();
-        this.restic = new Restic(passphrase, WORK.resolve("cache"));
+        this.restic = new Restic(storage(), passphrase, WORK, Duration.ofSeconds(30));
         this.lock = FileChannel.open(WORK.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        lock.lock();
+        if (lock.tryLock() == null) {
+            System.err.println("Waiting for another backup or restore to end.");
+            lock.lock();
+        }
+    }
+
+    static Storage storage() {
+        return new Storage(System.getenv(), Layout.here().state().resolve("backup-ssh"));
     }
 
     Restic repository() {

@@ -62,8 +62,7 @@ public final class BackupCommand extends PaysagaCommand {
             return backUp(system) ? 0 : 1;
         }
         Duration interval = interval(every);
-        boolean sameMachine =
-                !System.getenv().getOrDefault("RESTIC_REPOSITORY", "").matches("(?!local:)\\w+:.*");
+        boolean sameMachine = Backup.storage().isOnThisMachine();
         Await.holds(RETRY, () -> isUp(system));
         // The first backup is made at once, so that a changed repository is tried while the operator watches.
         while (true) {

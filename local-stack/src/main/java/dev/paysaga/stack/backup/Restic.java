@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -12,10 +13,11 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The restic repository that {@code RESTIC_REPOSITORY} names. It encrypts, compresses and deduplicates the backups. */
+/** The restic repository in a {@link Storage}. It encrypts, compresses and deduplicates the backups. */
 final class Restic {
 
     /** The name of every backup's host: that of the container changes, and the repository may have other backups, too. */
@@ -31,14 +33,24 @@ final class Restic {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
+    private final Storage storage;
     private final Map<String, String> environment;
+    private final Path lastHost;
+    private final Duration patience;
 
-    Restic(String passphrase, Path cache) {
+    /**
+     * @param work a folder that only this command uses now
+     * @param patience how long the storage has for its first response
+     */
+    Restic(Storage storage, String passphrase, Path work, Duration patience) {
+        this.storage = storage;
+        this.lastHost = work.resolve("last-host");
+        this.patience = patience;
         // For a small container: restic holds a pack in memory for each upload, and Go lets its heap grow to twice what
         // is in use.
         this.environment = Map.ofEntries(
                 Map.entry("RESTIC_PASSWORD", passphrase),
-                Map.entry("RESTIC_CACHE_DIR", cache.toString()),
+                Map.entry("RESTIC_CACHE_DIR", work.resolve("cache").toString()),
                 Map.entry("RESTIC_PACK_SIZE", "4"),
                 Map.entry("GOGC", "20"),
                 Map.entry("GOMAXPROCS", "2"),
@@ -58,13 +70,10 @@ final class Restic {
 
     /** Oldest first; none if there is no repository. */
     List<Entry> list() throws IOException, InterruptedException {
-        Program listed = run("snapshots", HOST, "--json", "--no-lock");
-        if (listed.exitCode() == NO_REPOSITORY) {
+        if (isMissing()) {
             return List.of();
         }
-        if (listed.exitCode() == WRONG_PASSWORD) {
-            throw new WrongPassphrase();
-        }
+        Program listed = run("snapshots", HOST, "--json", "--no-lock");
         var entries = new ArrayList<Entry>();
         for (JsonNode one : new ObjectMapper().readTree(listed.orFail("Cannot read the backup repository"))) {
             entries.add(new Entry(
@@ -76,8 +85,18 @@ final class Restic {
         return entries;
     }
 
+    /** Call it first. It fails soon if the storage is out of reach, whereas restic would retry a wrong secret for 15 minutes. */
     boolean isMissing() throws IOException, InterruptedException {
-        return run("cat", "config", "--no-lock").exitCode() == NO_REPOSITORY;
+        storage.prepare();
+        Program probe = Program.run(command("cat", "config", "--no-lock"), environment(), patience);
+        if (probe.exitCode() == WRONG_PASSWORD) {
+            throw new WrongPassphrase();
+        }
+        if (probe.exitCode() == NO_REPOSITORY) {
+            return true;
+        }
+        probe.orFail("Cannot open the backup repository. " + storage.advice());
+        return false;
     }
 
     void create() throws IOException, InterruptedException {
@@ -86,7 +105,7 @@ final class Restic {
 
     /** Without {@code --force}, restic would skip a file whose size and time have not changed. */
     Entry store(Path folder, Instant time, String installation) throws IOException, InterruptedException {
-        run("unlock").orFail("Cannot remove stale locks from the backup repository");
+        unlock();
         String summary = run(
                         "backup",
                         HOST,
@@ -102,6 +121,34 @@ final class Restic {
                 .required("snapshot_id")
                 .asText();
         return new Entry(id.substring(0, 8), time.truncatedTo(ChronoUnit.SECONDS), installation);
+    }
+
+    /**
+     * Removes the locks of a command that was killed. Restic itself keeps those of another host for 30 minutes, and each container is
+     * another host. Locks of other users of the repository stay.
+     */
+    private void unlock() throws IOException, InterruptedException {
+        String failure = "Cannot remove stale locks from the backup repository";
+        String previous = Files.exists(lastHost) ? Files.readString(lastHost) : "";
+        List<String> locks = run("list", "locks", "--no-lock", "--quiet")
+                .orFail(failure)
+                .lines()
+                .toList();
+        boolean allOurs = true;
+        for (String id : locks) {
+            Program lock = run("cat", "lock", id, "--no-lock", "--quiet");
+            allOurs &= lock.exitCode() == 0
+                    && previous.equals(new ObjectMapper()
+                            .readTree(lock.output())
+                            .path("hostname")
+                            .asText());
+        }
+        if (!locks.isEmpty()) {
+            (allOurs ? run("unlock", "--remove-all") : run("unlock")).orFail(failure);
+        }
+        Files.writeString(
+                lastHost,
+                Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst());
     }
 
     /** Keeps all backups of two days, then one a day for a month, and one a month for a year. Those of other data all stay. */
@@ -139,8 +186,19 @@ final class Restic {
     }
 
     private Program run(String... arguments) throws IOException, InterruptedException {
+        return Program.run(command(arguments), environment());
+    }
+
+    private List<String> command(String... arguments) {
         var command = new ArrayList<>(List.of("restic"));
+        command.addAll(storage.resticOptions());
         command.addAll(List.of(arguments));
-        return Program.run(command, environment);
+        return command;
+    }
+
+    private Map<String, String> environment() throws IOException {
+        var all = new HashMap<>(storage.environment());
+        all.putAll(environment);
+        return all;
     }
 }

@@ -1,0 +1,110 @@
+package dev.paysaga.stack.backup;
+
+import dev.paysaga.stack.processes.StackFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The place that {@code backup.env} names, and what restic needs to reach it.
+ *
+ * @param settings the variables of that file
+ * @param ssh a folder for this server's SSH key and the host keys that it has seen
+ */
+record Storage(Map<String, String> settings, Path ssh) {
+
+    private static final Set<String> NETWORK_FILE_SYSTEMS =
+            Set.of("nfs", "nfs4", "cifs", "smb3", "ceph", "fuse.glusterfs", "fuse.sshfs", "fuse.rclone", "fuse.s3fs");
+
+    String location() {
+        return settings.getOrDefault("RESTIC_REPOSITORY", "");
+    }
+
+    /** Whether the backups would be lost with this server. */
+    boolean isOnThisMachine() {
+        if (location().matches("(?!local:)\\w+:.*")) {
+            return false;
+        }
+        try {
+            Path folder = Path.of(location().replaceFirst("^local:", ""));
+            return !NETWORK_FILE_SYSTEMS.contains(Files.getFileStore(folder).type());
+        } catch (IOException missing) {
+            return true;
+        }
+    }
+
+    /** Refuses a kind that cannot work, and creates the SSH key when it is first needed. */
+    void prepare() throws IOException, InterruptedException {
+        if (location().startsWith("rclone:")) {
+            throw new StackFailure(
+                    "Backups cannot be stored through rclone. Name a folder, s3: or sftp: in .paysaga/backup.env.");
+        }
+        Files.deleteIfExists(sshLog());
+        if (isSftp() && Files.notExists(publicKey())) {
+            Files.createDirectories(
+                    ssh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Program.run(
+                            List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "paysaga", "-f", key()),
+                            environment())
+                    .orFail("Cannot create an SSH key for backups");
+        }
+    }
+
+    List<String> resticOptions() {
+        if (!isSftp()) {
+            return List.of();
+        }
+        return List.of("--option=sftp.args=-F none -i " + key() + " -o IdentitiesOnly=yes -o BatchMode=yes"
+                + " -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=" + ssh.resolve("known_hosts")
+                + " -o ConnectTimeout=20 -o ServerAliveInterval=30 -o LogLevel=ERROR -E " + sshLog());
+    }
+
+    /** SSH refuses to run as a user without a name, and the container runs as the checkout's owner. nss_wrapper supplies a name. */
+    Map<String, String> environment() throws IOException {
+        var environment = new HashMap<>(settings);
+        if (isSftp() && "?".equals(System.getProperty("user.name"))) {
+            Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+            Path users =
+                    Files.writeString(ssh.resolve("passwd"), "paysaga:x:" + user + ":" + user + "::/tmp:/bin/sh\n");
+            environment.put("LD_PRELOAD", "libnss_wrapper.so");
+            environment.put("NSS_WRAPPER_PASSWD", users.toString());
+            environment.put("NSS_WRAPPER_GROUP", "/etc/group");
+        }
+        return environment;
+    }
+
+    /** What to do if restic could not open the repository. */
+    String advice() throws IOException {
+        String errors = Files.exists(sshLog()) ? Files.readString(sshLog()).strip() : "";
+        if (errors.contains("Host key verification failed")) {
+            return "The storage server's host key has changed. If you expect that, delete .paysaga/backup-ssh/known_hosts";
+        }
+        if (errors.contains("Permission denied (")) {
+            return "Add this line to the user's .ssh/authorized_keys on the storage server:\n"
+                    + Files.readString(publicKey()).strip() + "\nThen repeat this command";
+        }
+        return "Check the address and the keys in .paysaga/backup.env" + (errors.isEmpty() ? "" : ". " + errors);
+    }
+
+    /** Restic can exit before it has passed on SSH's last message. */
+    private Path sshLog() {
+        return ssh.resolve("log");
+    }
+
+    private boolean isSftp() {
+        return location().startsWith("sftp:");
+    }
+
+    private String key() {
+        return ssh.resolve("key").toString();
+    }
+
+    private Path publicKey() {
+        return Path.of(key() + ".pub");
+    }
+}
