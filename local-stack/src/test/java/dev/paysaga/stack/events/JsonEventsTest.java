@@ -37,7 +37,7 @@ class JsonEventsTest {
                 .hasToString("{\"merchantId\":\"shop\",\"outTradeNo\":\"A-1\",\"payerAccountId\":\"alice\","
                         + "\"currency\":\"EUR\",\"amount\":700,"
                         + "\"lines\":[{\"sku\":\"tea\",\"quantity\":2,\"unitPrice\":350,\"kind\":null,\"description\":null}],"
-                        + "\"notifyUrl\":null,\"payment\":null,\"metadata\":null}");
+                        + "\"notifyUrl\":null,\"payment\":null,\"metadata\":null,\"reference\":null}");
     }
 
     @Test
