@@ -95,7 +95,9 @@ class RefundApi {
     @GetMapping
     @ApiOperation("Lists the refunds of the order, oldest first, without refundNo")
     @PreAuthorize("hasAuthority('SCOPE_orders:read')")
-    RefundListApi.RefundList list(@PathVariable UUID orderId, Caller caller) {
+    // refundNo is always absent here. Without a declared parameter, a misspelled one would be ignored.
+    RefundListApi.RefundList list(
+            @PathVariable UUID orderId, @RequestParam(required = false) @Nullable String refundNo, Caller caller) {
         return RefundListApi.RefundList.of(orderId, caller, queries);
     }
 

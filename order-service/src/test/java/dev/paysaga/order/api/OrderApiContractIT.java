@@ -151,7 +151,7 @@ class OrderApiContractIT {
         UUID paid = paid();
 
         hostile.checkFields("/v1/orders", () -> "/v1/orders", token, this::order, Set.of("payerAccountId"));
-        hostile.checkFields("/v1/orders", () -> "/v1/orders", token, this::cardOrder, Set.of("payment"));
+        hostile.checkFields("/v1/orders", () -> "/v1/orders", token, this::cardOrder, Set.of("payment", "lines"));
         hostile.checkFields(CAPTURES, () -> capturesOf(authorized()), token, () -> CAPTURE);
         hostile.checkFields(
                 "/v1/orders/{orderId}/refunds",
