@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("nightly")
 @Order(3)
 class StackIT {
 
@@ -278,7 +278,6 @@ class StackIT {
 
     /** Nightly, because ChaosIT kills processes under load in every full build. */
     @Test
-    @Tag("nightly")
     void two_thousand_orders_are_settled_although_each_process_is_killed_once() {
         assertSettledThroughKills(
                 2_000, stack.states().stream().map(state -> state.name()).toList());
