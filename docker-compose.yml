@@ -117,7 +117,8 @@ services:
     mem_limit: 64m
     volumes:
       # Only root is sure to be able to read them: a clone may belong to its user alone. "z" is for hosts with SELinux.
-      - ./local-stack/containers:/containers:ro,z
+      - ./deploy/containers:/containers:ro,z
+      - ./deploy/monitoring:/monitoring:ro,z
       - ${PAYSAGA_STATE:-./.paysaga}:/state:z
       - registry:/data/registry
       - sandbox:/data/sandbox

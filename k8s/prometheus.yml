@@ -3,7 +3,7 @@ global:
   scrape_interval: 15s
   evaluation_interval: 15s
 
-# A copy of local-stack/containers/alerts.yml, beside this file.
+# A copy of deploy/monitoring/alerts.yml, beside this file.
 rule_files: [alerts.yml]
 
 scrape_configs:

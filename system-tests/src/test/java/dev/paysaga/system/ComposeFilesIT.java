@@ -33,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(DockerEngine.class)
 final class ComposeFilesIT {
 
+    private static final String SERVER = "deploy/server/docker-compose.server.yml";
+
     private static final String LOG_IN = """
             PGPASSWORD=$(cat /run/secrets/paysaga/order_%s) \
             psql --host "$(hostname -i)" --username order_%1$s --dbname paysaga_order --command "select 1"
@@ -57,9 +59,9 @@ final class ComposeFilesIT {
     @BeforeEach
     void copyFiles() throws IOException {
         try (Stream<Path> files = Stream.concat(
-                Stream.of("docker-compose.yml", "docker-compose.podman.yml", "docker-compose.server.yml")
+                Stream.of("docker-compose.yml", "docker-compose.podman.yml")
                         .map(Repository.ROOT::resolve),
-                Files.walk(Repository.ROOT.resolve("local-stack/containers")))) {
+                Files.walk(Repository.ROOT.resolve("deploy")))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = clone.resolve(Repository.ROOT.relativize(file));
                 Files.createDirectories(copy.getParent());
@@ -148,7 +150,7 @@ final class ComposeFilesIT {
                 .with("PAYSAGA_OWNER", "0:0");
 
         String settings =
-                succeeds("--file", clone.resolve("docker-compose.server.yml").toString(), "config", "--format", "json");
+                succeeds("--file", clone.resolve(SERVER).toString(), "config", "--format", "json");
 
         JsonNode services = new ObjectMapper().readTree(settings).path("services");
         assertThat(services.fieldNames()).toIterable().contains("backup").doesNotContain("shop", "sandbox", "cli");

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The steps of a restore. local-stack/server/restore.sh calls them, and starts the containers in between. */
+/** The steps of a restore. deploy/server/restore.sh calls them, and starts the containers in between. */
 @Command(name = "restore", description = "Restores a server installation from a backup, on a server without data.")
 public final class RestoreCommand extends PaysagaCommand {
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lists in the help the commands that local-stack/server/server.sh runs, because a server has no Java. */
+/** Lists in the help the commands that deploy/server/server.sh runs, because a server has no Java. */
 public final class ServerCommands {
 
     private ServerCommands() {}

@@ -83,7 +83,7 @@ final class DocumentsTest {
     @Test
     void each_alert_has_an_entry_with_its_name_in_the_runbook() throws IOException {
         Set<String> entries = anchors(DOCS.resolve("runbook.md"));
-        List<String> alerts = ALERT.matcher(Files.readString(HOME.resolve("local-stack/containers/alerts.yml")))
+        List<String> alerts = ALERT.matcher(Files.readString(HOME.resolve("deploy/monitoring/alerts.yml")))
                 .results()
                 .map(alert -> alert.group(1).toLowerCase(java.util.Locale.ROOT))
                 .toList();

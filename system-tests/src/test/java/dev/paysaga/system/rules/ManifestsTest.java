@@ -280,7 +280,7 @@ final class ManifestsTest {
         for (String script : List.of("database.sh", "roles.sh")) {
             assertThat(K8S.resolve("overlays/local").resolve(script))
                     .hasSameTextualContentAs(
-                            Repository.ROOT.resolve("local-stack/containers").resolve(script));
+                            Repository.ROOT.resolve("deploy/containers").resolve(script));
         }
     }
 

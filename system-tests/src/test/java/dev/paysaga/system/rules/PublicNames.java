@@ -104,7 +104,7 @@ final class PublicNames {
             names.addAll(find(PROPERTY_READ, source));
             names.addAll(find(VARIABLE_IN_JAVA, source));
         }
-        for (String script : read("{paysaga,docker-compose*.yml,**/containers/*.sh," + SERVER_SCRIPTS + "}")) {
+        for (String script : read("{paysaga,docker-compose*.yml,**/server/*.yml,**/containers/*.sh," + SERVER_SCRIPTS + "}")) {
             names.addAll(find(VARIABLE_IN_SCRIPT, script));
         }
         Ports.from(Map.of()).all().forEach(port -> names.add(port.variable()));

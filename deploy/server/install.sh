@@ -89,7 +89,7 @@ install_server() {
 
     prepare_state
     touch "$state/installing"
-    if [ -e "$settings" ]; then install -m 600 "$settings" "$draft"; else install -m 600 "$home/local-stack/server/server.env" "$draft"; fi
+    if [ -e "$settings" ]; then install -m 600 "$settings" "$draft"; else install -m 600 "$home/deploy/server/server.env" "$draft"; fi
     [ -z "$name" ] || replace_settings "$draft" PAYSAGA_DOMAIN "PAYSAGA_DOMAIN=$name"
     [ -z "$live" ] || replace_settings "$draft" ACCOUNT_CARDS_LIVE "ACCOUNT_CARDS_LIVE=$live"
     [ -z "$no_limits${limits[*]}" ] || replace_settings "$draft" 'SAGA_OPS_APPROVALLIMITS_[A-Z]*' "${limits[@]}"

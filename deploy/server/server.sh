@@ -63,11 +63,11 @@ public_url() {
     printf 'https://%s%s\n' "$(domain)" "${port%:443}"
 }
 
-owner() { stat -c %u:%g "$home/local-stack/containers"; }
+owner() { stat -c %u:%g "$home/deploy/containers"; }
 
 # PAYSAGA_COMPOSE_FILES names further Compose files, separated by colons.
 compose() {
-    local name local_name='' file files options=(--file "$home/docker-compose.yml" --file "$home/docker-compose.server.yml")
+    local name local_name='' file files options=(--file "$home/docker-compose.yml" --file "$home/deploy/server/docker-compose.server.yml")
     name=$(domain) || exit
     [[ $name != *.localhost ]] || local_name=$name
     IFS=: read -r -a files <<< "$(setting PAYSAGA_COMPOSE_FILES)"
@@ -77,7 +77,7 @@ compose() {
     done
     [ ! -e "$settings" ] || options+=(--env-file "$settings")
     COMPOSE_PROJECT_NAME=$project PAYSAGA_STATE=$state PAYSAGA_OWNER=$(owner) PAYSAGA_DOMAIN=$name PAYSAGA_LOCAL_DOMAIN=$local_name \
-        PAYSAGA_PUBLIC_URL=$(public_url) PAYSAGA_CADDYFILE_CHECKSUM=$(cksum < "$home/local-stack/server/Caddyfile") \
+        PAYSAGA_PUBLIC_URL=$(public_url) PAYSAGA_CADDYFILE_CHECKSUM=$(cksum < "$home/deploy/server/Caddyfile") \
         docker compose --project-directory "$home" "${options[@]}" "$@"
 }
 
@@ -153,7 +153,7 @@ prepare_state() {
     done
     own "$state"
     if [ ! -e "$state/backup.env" ]; then
-        install -m 600 "$home/local-stack/server/backup.env" "$state/backup.env"
+        install -m 600 "$home/deploy/server/backup.env" "$state/backup.env"
         own "$state/backup.env"
     fi
 }
@@ -296,15 +296,15 @@ main() {
     [[ ! $command =~ ^(upgrade|up|status)$ || $# -eq 0 ]] || usage_error "On a server, $command takes no arguments."
     [ ! -e "$settings" ] || [ -r "$settings" ] || fail "Cannot read $settings. Run this command as its owner, or with sudo."
     case $command in
-        -h | --help | help) cat "$home/local-stack/server/help.txt" ;;
+        -h | --help | help) cat "$home/deploy/server/help.txt" ;;
         install)
-            # shellcheck source=local-stack/server/install.sh
-            . "$home/local-stack/server/install.sh"
+            # shellcheck source=deploy/server/install.sh
+            . "$home/deploy/server/install.sh"
             install_server "$@"
             ;;
         restore)
-            # shellcheck source=local-stack/server/restore.sh
-            . "$home/local-stack/server/restore.sh"
+            # shellcheck source=deploy/server/restore.sh
+            . "$home/deploy/server/restore.sh"
             restore "$@"
             ;;
         up)

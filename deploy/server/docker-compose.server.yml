@@ -69,7 +69,7 @@ services:
     environment:
       PAYSAGA_DOMAIN: ${PAYSAGA_DOMAIN:?}
     volumes:
-      - ./local-stack/server:/server:ro,z
+      - ./deploy/server:/server:ro,z
       - caddy-settings:/give/caddy
       - caddy:/data/caddy
 

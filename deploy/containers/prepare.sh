@@ -2,6 +2,7 @@
 # Makes the secrets of a first start, and gives each container those it needs, readable by no other, and its settings.
 #
 #   /containers       this folder of the repository; its owner also owns the secrets
+#   /monitoring       deploy/monitoring of the repository
 #   /state            .paysaga of the repository: the same secrets serve the embedded stack and the command line
 #   /give/NAME        a volume for each container
 #   /data/registry    the registry's database, to be written by its user
@@ -83,8 +84,8 @@ chown "0:$SERVICE_GROUP" /give/console-key
 chmod 750 /give/console-key
 
 # No secrets: readable by every user.
-cp /containers/prometheus.yml /containers/alerts.yml /give/prometheus/
-cp -r /containers/grafana/. /give/grafana/
+cp /monitoring/prometheus.yml /monitoring/alerts.yml /give/prometheus/
+cp -r /monitoring/grafana/. /give/grafana/
 chmod -R a+rX /give/prometheus /give/grafana
 
 if [ -n "${PAYSAGA_DOMAIN:-}" ]; then
