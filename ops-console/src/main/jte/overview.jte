@@ -8,6 +8,7 @@
 @if(page.latest().isEmpty() && page.figures() != null && page.figures().complete() && page.figures().days().isEmpty())
 <div class="note good"><p>There are no recent orders. To take a first payment, <a href="${frame.root()}/setup">set up your shop</a>.</p></div>
 @endif
+<div id="status" hx-get="${frame.root()}/system/status" hx-trigger="load, every 10s" hx-swap="innerHTML"></div>
 <h2>Needs attention</h2>
 @for(var account : page.refusing())
 <div class="note bad"><p><strong>${account.merchantId()} cannot take card payments.</strong> ${Text.words(account.provider())} ${account.keyRejected() ? "rejects its API key" : "refuses its payment pages"}. <a href="${frame.root()}/providers">See the provider's response</a>.</p></div>

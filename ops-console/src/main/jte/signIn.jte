@@ -21,6 +21,7 @@
 <p><button>Sign in with a passkey</button></p>
 </form>
 <p id="passkey-elsewhere" hidden><a class="button" href="${frame.root()}/sign-in?to=${Text.encoded(page.to())}">Sign in with a passkey at ${page.passkeyUrl()}</a></p>
+<p class="more">Lost your passkey, or has this address changed? Your administrator gets a new link with <code>./paysaga operators recover --name NAME</code>.</p>
 <script src="${frame.resource("/assets/passkeys.js")}" defer></script>
 @endif
 @for(var issuer : page.issuers())

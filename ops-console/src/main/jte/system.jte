@@ -6,6 +6,7 @@
 @if(page.isLocal())
 <p class="lead">Try an outage: start test traffic, kill a process, and watch the backlog grow. Start the process again, and the backlog drains. No order is lost or paid twice.</p>
 @endif
+<div id="status" hx-get="${frame.root()}/system/status" hx-trigger="load, every 10s" hx-swap="innerHTML"></div>
 <div hx-get="${frame.root()}/system/state" hx-trigger="every 2s" hx-swap="innerHTML">
 @template.part.system(frame = frame, page = page)
 </div>

@@ -46,6 +46,7 @@ public enum WorkOrderKind {
     WEBHOOK_PROPOSED("notification", "A webhook address for a merchant that has orders awaits approval", WRITE_OFF),
     RECONCILIATION_DIFFERENCE("console", "Reconciliation found a lasting difference", POST_TO_SUSPENSE, WRITE_OFF),
     BACKUP_FAILING("console", "The last backup failed, or backups are overdue", WRITE_OFF),
+    DISK_LOW("console", "The server's disk is running out of space", WRITE_OFF),
     EVENT_PARKED(null, "An event could not be processed", RETRY, WRITE_OFF),
     REQUESTS_LOST(null, "The database was replaced, so recent requests may be lost", WRITE_OFF),
     NOT_RECOVERED(null, "A recovery could not restore a published decision", WRITE_OFF),

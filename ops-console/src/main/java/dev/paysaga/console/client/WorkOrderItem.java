@@ -39,12 +39,14 @@ public record WorkOrderItem(
                 .replaceAll(old -> Amounts.format(new BigInteger(old.group(1)), old.group(2)));
     }
 
-    /** The id that the console can look up; null for backups, and for a proposed request that names no order, whose aggregate is only its hash. */
+    /** The id that the console can look up; null for backups and the disk, and for a proposed request that names no order, whose aggregate is only its hash. */
     public @Nullable UUID about() {
         if (subject != null && subject.orderId() != null) {
             return subject.orderId();
         }
-        return kind.equals(WorkOrderKind.BACKUP_FAILING.name()) || isRequest() ? null : aggregateId;
+        boolean ofServer =
+                kind.equals(WorkOrderKind.BACKUP_FAILING.name()) || kind.equals(WorkOrderKind.DISK_LOW.name());
+        return ofServer || isRequest() ? null : aggregateId;
     }
 
     /** Whether it was opened only for a proposed request. */

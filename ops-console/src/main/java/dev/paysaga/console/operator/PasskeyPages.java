@@ -81,7 +81,8 @@ public class PasskeyPages {
             return redirect(to);
         } catch (RelyingParty.Refused e) {
             log(e);
-            return redirect("/sign-in?ended=passkey&to=" + Text.encoded(to));
+            return redirect("/sign-in?ended=" + (e.isChangedPasskey() ? "changed-passkey" : "passkey") + "&to="
+                    + Text.encoded(to));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.paysaga.console.operator;
 
+import com.webauthn4j.verifier.exception.BadBackupEligibleFlagException;
 import dev.paysaga.console.operator.domain.PublicUrl;
 import dev.paysaga.console.shared.ConsoleProperties;
 import dev.paysaga.saga.web.Problem;
@@ -62,6 +63,11 @@ final class RelyingParty {
 
         Refused(String why, @Nullable Throwable cause) {
             super(why, cause);
+        }
+
+        /** Whether the passkey can now be synchronized, and could not at first, or the reverse. Another attempt cannot succeed. */
+        boolean isChangedPasskey() {
+            return getCause() instanceof BadBackupEligibleFlagException;
         }
     }
 

@@ -6,6 +6,7 @@ import dev.paysaga.console.recording.domain.ListedState;
 import dev.paysaga.console.recording.domain.SearchText;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.jdbc.Rows;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,6 +142,19 @@ public final class OrderIndex {
                 set at_risk = excluded.at_risk, disputed = coalesce(excluded.disputed, r.disputed), risk_at = excluded.risk_at
                 where r.risk_at <= excluded.risk_at
                 """, atRisk, disputed, at.toString(), orderId);
+    }
+
+    /** Call it before {@link #merge}. It ignores a queued order, whose timeout the payer can cause. */
+    public void addTimeout(UUID orderId, Instant at) {
+        jdbc.update("""
+                insert into last_timeout as t (at) select ?::timestamptz from orders_seen where order_id = ? and last_event = 'OrderPlaced'
+                on conflict (id) do update set at = greatest(t.at, excluded.at)
+                """, at.toString(), orderId);
+    }
+
+    /** When an order was last canceled because a service or the provider did not respond; null if none was. */
+    public @Nullable Instant lastTimeout() {
+        return Rows.instant(jdbc.queryForObject("select max(at) from last_timeout", Timestamp.class));
     }
 
     /** Makes orders findable by their refund numbers. Call it after {@link #merge}. */

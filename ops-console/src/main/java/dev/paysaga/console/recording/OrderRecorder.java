@@ -1,5 +1,6 @@
 package dev.paysaga.console.recording;
 
+import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderDisputed;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderPlaced;
@@ -59,6 +60,7 @@ class OrderRecorder {
     static ConcurrentMessageListenerContainer<byte[], byte[]> orderRecorderContainer(
             Recorders recorders, ConsumerFactory<?, ?> consumers, OrderIndex orders, ConfluentWire wire) {
         return recorders.container(consumers, GROUP, TOPICS, records -> {
+            records.forEach(record -> recordTimeout(record, wire, orders));
             orders.merge(records.stream()
                     .map(record -> read(record, wire))
                     .filter(Objects::nonNull)
@@ -69,6 +71,16 @@ class OrderRecorder {
                     .toList());
             records.forEach(record -> recordRisk(record, wire, orders));
         });
+    }
+
+    static void recordTimeout(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire, OrderIndex orders) {
+        PublishedEvent event = PublishedEvent.of(record);
+        if (event != null
+                && event.type().equals("OrderCanceled")
+                && decode(record, wire) instanceof OrderCanceled canceled
+                && canceled.getReason().equals("TIMED_OUT")) {
+            orders.addTimeout(canceled.getOrderId(), event.time());
+        }
     }
 
     static void recordRisk(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire, OrderIndex orders) {

@@ -81,6 +81,9 @@ public class SignInPage {
             case "page" -> "Your session has ended. Sign in to return to the page.";
             case "passkey" ->
                 "This passkey was not accepted. Try again. If it was deleted, ask your administrator for a new link.";
+            case "changed-passkey" ->
+                "This passkey no longer works, because your device or password manager has changed how it is synchronized."
+                        + " Ask your administrator for a new link.";
             default -> null;
         };
         return pages.show(

@@ -33,8 +33,10 @@ class DifferenceParticipantTest {
     @EnumSource(Action.class)
     void a_work_order_takes_exactly_the_declared_actions(Action action) {
         for (WorkOrderKind kind : WorkOrderKind.values()) {
-            // The starter writes off BACKUP_FAILING.
-            if (!"console".equals(kind.service()) || kind == WorkOrderKind.BACKUP_FAILING) {
+            // The starter writes off those about the server.
+            if (!"console".equals(kind.service())
+                    || kind == WorkOrderKind.BACKUP_FAILING
+                    || kind == WorkOrderKind.DISK_LOW) {
                 continue;
             }
             UUID id = UUID.randomUUID();

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -347,6 +348,28 @@ class PasskeysIT extends PagesServer {
         findings.addAll(check.findings(URL + "/passkeys", "passkeys"));
 
         assertThat(findings).isEmpty();
+    }
+
+    @Test
+    void a_passkey_that_has_become_synchronized_needs_a_new_link() throws Exception {
+        accept(invite("Alice", "operator"));
+        await(".person button").click();
+        await(".note.good");
+        browser.driver()
+                .executeCdpCommand(
+                        "WebAuthn.setCredentialProperties",
+                        Map.of(
+                                "authenticatorId", device.getId(),
+                                "credentialId",
+                                        Base64.getEncoder()
+                                                .encodeToString(device.getCredentials()
+                                                        .getFirst()
+                                                        .getId()),
+                                "backupEligibility", true));
+
+        await("#passkey button").click();
+
+        assertThat(await(".note.bad:not([hidden])").getText()).contains("no longer works", "new link");
     }
 
     private static VirtualAuthenticator newDevice() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.console.fixture.PageClient;
 import dev.paysaga.console.fixture.PagesServer;
 import dev.paysaga.console.recording.OrderIndex.Filter;
+import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderDisputed;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderRefunded;
@@ -115,6 +116,18 @@ class OrderIndexIT extends PagesServer {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"OrderPlaced, TIMED_OUT, true", "OrderPlaced, PAYMENT_TIMED_OUT, false", "OrderQueued, TIMED_OUT, false"
+    })
+    void only_a_timeout_that_no_payer_can_cause_is_remembered(String before, String reason, boolean remembered) {
+        jdbc.update("delete from last_timeout");
+        jdbc.update("update orders_seen set last_event = ?", before);
+
+        record("2:" + reason);
+
+        assertThat(index.lastTimeout() != null).isEqualTo(remembered);
+    }
+
     private long rowsRead() {
         return jdbc.queryForObject("""
                 select sum(pg_stat_get_xact_tuples_returned(oid)) from pg_class where relname ~ '^(orders_seen|refunds_seen|order_risks)'
@@ -129,6 +142,7 @@ class OrderIndexIT extends PagesServer {
                 .add("ce_id", bytes(UUID.randomUUID()))
                 .add("ce_type", bytes(event.getSchema().getName()))
                 .add("ce_time", bytes(at));
+        OrderRecorder.recordTimeout(record, wire, index);
         index.merge(Stream.ofNullable(OrderRecorder.read(record, wire)).toList());
         OrderRecorder.recordRisk(record, wire, index);
     }
@@ -137,6 +151,7 @@ class OrderIndexIT extends PagesServer {
         boolean won = name.equals("won");
         return switch (name) {
             case "paid" -> new OrderPaid(id, "acme", "N-1", "EUR", 700L, null, null, null, null);
+            case "TIMED_OUT", "PAYMENT_TIMED_OUT" -> new OrderCanceled(id, "acme", name);
             case "OPEN", "APPROVED", "REJECTED" ->
                 new OrderReviewed(id, "acme", "N-1", "prv_1", name, null, 1, !name.equals("APPROVED"), null, null);
             case "disputed", "won", "lost" ->

@@ -211,11 +211,11 @@ public final class WorkOrderActions {
                                 "Sends the exhausted deliveries again. Enable a disabled endpoint first.",
                                 Input.NONE),
                         WRITE_OFF);
-            case BACKUP_FAILING ->
+            case BACKUP_FAILING, DISK_LOW ->
                 List.of(new Option(
                         "WRITE_OFF",
                         "Remind me tomorrow",
-                        "Closes the work order. A new one opens in 24 hours unless a backup succeeds.",
+                        "Closes the work order. A new one opens in 24 hours if the problem remains.",
                         Input.NONE));
             case PAYMENT_LOST,
                     SETTLED_ELSEWHERE,

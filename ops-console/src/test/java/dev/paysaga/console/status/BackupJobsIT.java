@@ -1,4 +1,4 @@
-package dev.paysaga.console.backup;
+package dev.paysaga.console.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

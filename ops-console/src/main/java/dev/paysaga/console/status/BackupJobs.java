@@ -1,21 +1,17 @@
-package dev.paysaga.console.backup;
+package dev.paysaga.console.status;
 
 import static dev.paysaga.saga.jdbc.Rows.instant;
 
-import dev.paysaga.console.backup.domain.BackupStatus;
+import dev.paysaga.console.status.domain.BackupStatus;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.saga.workorder.WorkOrder;
-import dev.paysaga.saga.workorder.WorkOrder.Resolution;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
-import dev.paysaga.wire.Operations.Decision.Action;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -32,17 +28,12 @@ final class BackupJobs implements SchedulingConfigurer {
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
 
-    /** The aggregate of all these work orders, so that their webhooks are sent in order. */
-    private static final UUID BACKUPS = EventIds.named(0, "backups");
-
-    /** The lock keeps two replicas from opening a work order each. */
-    private static final String LOCK =
-            "select now(), extract(epoch from expected_every)::bigint as seconds, * from backup_status for update";
+    private static final String READ =
+            "select now(), extract(epoch from expected_every)::bigint as seconds, * from backup_status";
 
     private final JdbcOperations jdbc;
     private final TransactionOperations transaction;
-    private final WorkOrders workOrders;
-    private final WorkOrderAnnouncer announcer;
+    private final StandingWorkOrder workOrder;
     private final Instant started = Instant.now();
 
     BackupJobs(
@@ -52,8 +43,8 @@ final class BackupJobs implements SchedulingConfigurer {
             WorkOrderAnnouncer announcer) {
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.workOrders = workOrders;
-        this.announcer = announcer;
+        this.workOrder = new StandingWorkOrder(
+                WorkOrderKind.BACKUP_FAILING, EventIds.named(0, "backups"), workOrders, announcer);
     }
 
     @Override
@@ -63,32 +54,28 @@ final class BackupJobs implements SchedulingConfigurer {
 
     void check() {
         try {
-            transaction.executeWithoutResult(
-                    unused -> jdbc.query(LOCK, BackupJobs::read).forEach(this::report));
+            transaction.executeWithoutResult(unused ->
+                    jdbc.query(READ + " for update", BackupJobs::status).forEach(this::report));
         } catch (RuntimeException e) {
             log.warn("Could not check the backups, trying again in {}: {}", CHECK_EVERY, e.toString());
         }
     }
 
+    /** Null if no backups are expected. */
+    @Nullable
+    BackupStatus read() {
+        return jdbc.query(READ, BackupJobs::status).stream().findAny().orElse(null);
+    }
+
     private void report(BackupStatus status) {
-        List<WorkOrder> all = workOrders.of(BACKUPS);
-        WorkOrder open = all.stream().filter(WorkOrder::isOpen).findAny().orElse(null);
-        if (open == null) {
-            Resolution last = all.isEmpty() ? null : all.getLast().resolution();
-            boolean writtenOff = last != null && last.action().equals(Action.WRITE_OFF.name());
-            if (status.needsWorkOrder(started, last != null && writtenOff ? last.resolvedAt() : null)) {
-                UUID id = EventIds.next(status.now().toEpochMilli());
-                announcer.openAll(List.of(
-                        WorkOrder.about(id, WorkOrderKind.BACKUP_FAILING.name(), BACKUPS, null, status.detail())));
-            }
-        } else if (status.isHealthy()) {
-            announcer.settle(open.id(), "A backup has succeeded.");
-        } else if (!open.detail().equals(status.detail())) {
-            workOrders.amend(open.id(), status.detail());
+        if (status.isHealthy()) {
+            workOrder.settle("A backup has succeeded.");
+        } else {
+            workOrder.report(status.detail(), writtenOffAt -> status.needsWorkOrder(started, writtenOffAt));
         }
     }
 
-    private static BackupStatus read(ResultSet row, int number) throws SQLException {
+    private static BackupStatus status(ResultSet row, int number) throws SQLException {
         return new BackupStatus(
                 row.getTimestamp("now").toInstant(),
                 Duration.ofSeconds(row.getLong("seconds")),

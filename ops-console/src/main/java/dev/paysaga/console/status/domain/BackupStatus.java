@@ -1,4 +1,4 @@
-package dev.paysaga.console.backup.domain;
+package dev.paysaga.console.status.domain;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ public record BackupStatus(
                 + " after WRITE_OFF, a new one opens in 24 hours.";
     }
 
-    private boolean isOverdue() {
+    public boolean isOverdue() {
         return now.isAfter(
                 Objects.requireNonNullElse(succeededAt, expectedSince).plus(expectedEvery.multipliedBy(2)));
     }

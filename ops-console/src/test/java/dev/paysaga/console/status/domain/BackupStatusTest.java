@@ -1,4 +1,4 @@
-package dev.paysaga.console.backup.domain;
+package dev.paysaga.console.status.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,44 @@
+package dev.paysaga.console.status.domain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one check of the installation.
+ *
+ * @param failing the services without a healthy replica, and the servers that do not respond
+ * @param timedOutAt when an order was last canceled because a service or the provider did not respond
+ * @param disk null if none is watched
+ * @param backups null if none are expected
+ */
+public record Status(
+        Instant at,
+        List<String> failing,
+        @Nullable Instant timedOutAt,
+        @Nullable DiskSpace disk,
+        @Nullable BackupStatus backups) {
+
+    /** Long enough that a monitor which asks every minute notices. */
+    private static final Duration TIMEOUT_COUNTS = Duration.ofMinutes(2);
+
+    /** Empty if all is well. */
+    public List<String> problems() {
+        var problems = new ArrayList<String>();
+        if (!failing.isEmpty()) {
+            problems.add("Not healthy: " + String.join(", ", failing) + ".");
+        }
+        if (timedOutAt != null && at.isBefore(timedOutAt.plus(TIMEOUT_COUNTS))) {
+            problems.add("An order has just timed out, because a service or the provider did not respond.");
+        }
+        if (disk != null && disk.isNearlyFull()) {
+            problems.add("The disk is nearly full.");
+        }
+        if (backups != null && backups.isOverdue()) {
+            problems.add("Backups are overdue.");
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Watches the installation: the address {@code /status}, and the work orders for backups and disk space. Start at {@code StatusJobs}.
+ *
+ * <p>Uses: client, differences, page, recording, system
+ *
+ * <p>Owns: backup_status
+ */
+@NullMarked
+package dev.paysaga.console.status;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package dev.paysaga.console.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.console.fixture.PagesServer;
+import dev.paysaga.console.status.domain.DiskSpace;
+import dev.paysaga.saga.workorder.WorkOrder;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+class StatusIT extends PagesServer {
+
+    @Autowired
+    private StatusJobs status;
+
+    @Autowired
+    private DiskJobs disk;
+
+    @Test
+    void the_check_names_the_service_that_is_down() {
+        status.check();
+
+        // One of order-service's two replicas is down, too.
+        assertThat(status.latest().failing()).contains("account").doesNotContain("inventory", "console", "Kafka");
+    }
+
+    @Test
+    void the_address_tells_no_details_and_needs_no_table(@Autowired DataSource database) throws Exception {
+        String session =
+                Base64.getEncoder().encodeToString(UUID.randomUUID().toString().getBytes(UTF_8));
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/status"))
+                .header("Cookie", "paysaga-console=" + session)
+                .timeout(Duration.ofSeconds(30))
+                .build();
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement();
+                HttpClient http = HttpClient.newHttpClient()) {
+            connection.setAutoCommit(false);
+            statement.execute("lock table spring_session, backup_status, last_timeout");
+
+            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+
+            connection.rollback();
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body()).isEqualTo("Service Unavailable");
+            assertThat(response.headers().allValues("Cache-Control")).containsExactly("no-store");
+        }
+    }
+
+    @Test
+    void a_low_disk_has_one_work_order_until_there_is_room() {
+        IntStream.range(0, 4).parallel().forEach(replica -> disk.report(gibibytes(4)));
+        disk.report(gibibytes(5));
+        assertThat(open())
+                .singleElement()
+                .extracting(WorkOrder::detail)
+                .asString()
+                .contains("5.0 of 40.0 GiB free");
+
+        disk.report(gibibytes(6));
+
+        assertThat(open()).isEmpty();
+    }
+
+    private static DiskSpace gibibytes(long free) {
+        return new DiskSpace(free << 30, 40L << 30);
+    }
+
+    private List<WorkOrder> open() {
+        return workOrders.list(WorkOrder.Status.OPEN, "DISK_LOW", null, 10);
+    }
+}
