@@ -30,7 +30,8 @@ RUN if [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ]; then \
 
 FROM build AS cli-jars
 RUN mkdir /cli && cp -r local-stack/target/lib /cli/ && cp local-stack/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
-    && rm -f /cli/lib/embedded-postgres-binaries-*
+    && rm -f /cli/lib/embedded-postgres-binaries-* \
+    && find */src/main/resources/db saga-starter/*/src/main/resources/db -name 'V*.sql' -printf '%f\n' | sort -u > /cli/migrations
 
 FROM ${JRE} AS jre
 

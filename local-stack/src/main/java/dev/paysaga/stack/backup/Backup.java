@@ -95,7 +95,8 @@ final class Backup implements AutoCloseable {
                 Files.copy(layout.secrets().resolve(key), FOLDER.resolve(key));
             }
             Files.copy(layout.state().resolve(SETTINGS), FOLDER.resolve(SETTINGS));
-            new Manifest(release(), time, System.getenv("PAYSAGA_PUBLIC_URL"), dumps.migrations()).write(MANIFEST);
+            new Manifest(release(), time, System.getenv("PAYSAGA_PUBLIC_URL"), migrations()).write(MANIFEST);
+            check();
             return restic.store(FOLDER, time, installation);
         } finally {
             discard();
@@ -106,12 +107,23 @@ final class Backup implements AutoCloseable {
     Manifest fetch(Restic.Entry entry) throws IOException, InterruptedException {
         discard();
         restic.fetch(entry, FOLDER);
+        return check();
+    }
+
+    /** Fails unless this release can restore the files in the working folder. */
+    private Manifest check() throws IOException, InterruptedException {
         Manifest manifest = Manifest.read(MANIFEST);
-        // restore.sh lists those of the checkout, from which the services are built.
-        manifest.requireReadableBy(
-                release(), List.of(System.getenv("PAYSAGA_MIGRATIONS").split("\\s+")));
+        manifest.requireReadableBy(release(), migrations());
         dumps.check();
         return manifest;
+    }
+
+    /**
+     * Those of this release, as the Dockerfile lists them. After a failed upgrade, the databases can have later ones, with which
+     * this release runs.
+     */
+    private List<String> migrations() throws IOException {
+        return Files.readAllLines(layout.home().resolve("migrations"));
     }
 
     /** Gives this server the fetched keys, and the settings unless it has some. */

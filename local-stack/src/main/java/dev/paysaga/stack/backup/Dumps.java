@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /** The dumps of the five databases in one folder. */
 record Dumps(PaymentSystem system, Path folder) {
@@ -45,25 +44,11 @@ record Dumps(PaymentSystem system, Path folder) {
         }
     }
 
-    /** The file names of all SQL migrations that have run. */
-    List<String> migrations() throws SQLException {
-        var names = new TreeSet<String>();
-        for (String service : Databases.ALL) {
-            try (Connection database = system.databases().administer(service)) {
-                names.addAll(Sql.list(
-                        database,
-                        "select script from flyway_schema_history where type = 'SQL'",
-                        row -> row.getString(1)));
-            }
-        }
-        return List.copyOf(names);
-    }
-
     /** Reads each dump to its end, without a database. */
     void check() throws IOException, InterruptedException {
         for (String service : Databases.ALL) {
             Program.run(List.of("pg_restore", "--file=/dev/null", file(service)), Map.of())
-                    .orFail("The backup's dump of " + service + " is damaged. Choose an earlier backup");
+                    .orFail("The backup's dump of " + service + " is damaged. Use another backup");
         }
     }
 

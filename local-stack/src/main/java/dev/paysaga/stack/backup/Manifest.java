@@ -15,7 +15,7 @@ import java.util.Properties;
  *
  * @param release that made it, such as {@code 0.4.0}
  * @param publicUrl of the server that made it
- * @param migrations file names; they tell commits of one release apart
+ * @param migrations the file names of those that the release has; they tell commits of one release apart
  */
 record Manifest(String release, Instant time, String publicUrl, List<String> migrations) {
 

@@ -46,11 +46,18 @@ final class Checks {
             from backup_status
             """;
 
+    /** last_callback_at is updated every five seconds at most. */
     private static final String PAID_WITHOUT_CALLBACK = """
             select provider_account_id::text from provider_accounts a
-            where last_callback_at is null
-              and exists (select from card_payments c join payments p using (order_id)
-                          where c.provider_account_id = a.provider_account_id and p.state between ? and ?)
+            where exists (select from card_payments c join payments p using (order_id)
+                          where c.provider_account_id = a.provider_account_id and p.state between ? and ?
+                            and p.created_at > coalesce(a.last_callback_at + interval '5 seconds', '-infinity'))
+            """;
+
+    /** A passkey's attestation contains the hash of its domain. */
+    private static final String PASSKEYS_OF_OTHER_DOMAINS = """
+            select name from operators join user_credentials on user_entity_user_id = handle
+            group by name having bool_and(position(sha256(convert_to(?, 'UTF8')) in attestation_object) = 0)
             """;
 
     /** State codes of a payment; the payer has paid in these and those between. */
@@ -60,16 +67,18 @@ final class Checks {
 
     private final PaymentSystem system;
     private final Map<String, String> environment;
+    private final Path state;
     private final Report report = new Report();
 
-    private Checks(PaymentSystem system, Map<String, String> environment) {
+    private Checks(PaymentSystem system, Map<String, String> environment, Path state) {
+        this.state = state;
         this.system = system;
         this.environment = environment;
     }
 
     /** Starts all checks. */
     static Report start(PaymentSystem system, Map<String, String> environment, Path state) {
-        var checks = new Checks(system, environment);
+        var checks = new Checks(system, environment, state);
         checks.report.add("disk", state.toString(), () -> disk("State", state));
         if (system.ports().onServer()) {
             checks.server();
@@ -81,18 +90,34 @@ final class Checks {
         return checks.report;
     }
 
+    /** Starts only the check of a server's public address. */
+    static Report startTls(PaymentSystem system, Map<String, String> environment, Path state) {
+        var checks = new Checks(system, environment, state);
+        checks.tls();
+        return checks.report;
+    }
+
+    private void tls() {
+        report.addAll("tls", "the public address", this::publicAddress);
+    }
+
     private void server() {
         report.add("disk", "/work", () -> disk("Docker's volumes", Path.of("/work")));
         report.add("disk", "/backups", () -> disk("Local backups", Path.of("/backups")));
-        report.addAll("tls", "the public address", this::publicAddress);
+        tls();
         report.add("ports", "this machine", () -> HostRules.sockets(fromHost("PAYSAGA_HOST_SOCKETS")));
         report.addAll("containers", "Docker", () -> HostRules.containers(fromHost("PAYSAGA_CONTAINERS")));
         boolean limits = environment.keySet().stream()
                 .anyMatch(name -> name.startsWith("SAGA_OPS_APPROVALLIMITS_") && setting(name) != null);
-        report.add(
-                "operators",
-                Databases.CONSOLE,
-                () -> ServiceRules.operators(get(Databases.CONSOLE, "v1/operators", "ops:admin"), limits));
+        report.add("operators", Databases.CONSOLE, () -> operators(limits));
+    }
+
+    private Finding operators(boolean limits) throws SQLException {
+        try (Connection db = system.databases().connect(Databases.CONSOLE)) {
+            List<String> lockedOut =
+                    Sql.list(db, PASSKEYS_OF_OTHER_DOMAINS, row -> row.getString(1), fromHost("PAYSAGA_DOMAIN"));
+            return ServiceRules.operators(get(Databases.CONSOLE, "v1/operators", "ops:admin"), lockedOut, limits);
+        }
     }
 
     private void service(String name) {
@@ -177,10 +202,14 @@ final class Checks {
         }
     }
 
-    private List<Finding> providers() throws SQLException {
+    private List<Finding> providers() throws SQLException, IOException {
+        // server.sh touches it.
+        Path marker = state.resolve("domain-changed");
+        Instant domainChanged =
+                Files.exists(marker) ? Files.getLastModifiedTime(marker).toInstant() : Instant.EPOCH;
         try (Connection db = system.databases().connect("account")) {
             List<String> paid = Sql.list(db, PAID_WITHOUT_CALLBACK, row -> row.getString(1), AUTHORIZED, REFUNDED);
-            return ServiceRules.providers(get("account", "v1/provider-accounts"), Set.copyOf(paid));
+            return ServiceRules.providers(get("account", "v1/provider-accounts"), Set.copyOf(paid), domainChanged);
         }
     }
 

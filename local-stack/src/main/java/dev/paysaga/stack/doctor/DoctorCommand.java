@@ -5,13 +5,19 @@ import dev.paysaga.stack.cli.Terminal;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.StackFailure;
+import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(name = "doctor", description = "Checks the installation and says what to repair. Exits with 1 on a failure.")
 public final class DoctorCommand extends PaysagaCommand {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(25);
+
+    /** For the end of an installation. */
+    @Option(names = "--tls-only", hidden = true)
+    private boolean tlsOnly;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -19,6 +25,10 @@ public final class DoctorCommand extends PaysagaCommand {
         if (!system.ports().onServer() && system.alive().isEmpty()) {
             throw new StackFailure("Nothing is running. Start it with: " + Layout.command("up"));
         }
-        return Checks.start(system, System.getenv(), Layout.here().state()).print(TIME_LIMIT, Terminal.OUT);
+        Path state = Layout.here().state();
+        Report report = tlsOnly
+                ? Checks.startTls(system, System.getenv(), state)
+                : Checks.start(system, System.getenv(), state);
+        return report.print(TIME_LIMIT, Terminal.OUT);
     }
 }

@@ -6,6 +6,7 @@ import static dev.paysaga.stack.doctor.domain.Finding.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,8 +46,11 @@ public final class ServiceRules {
                 : ok("All are active and up to date.");
     }
 
-    /** @param paid ids of accounts that have had a payment, so that a callback is due */
-    public static List<Finding> providers(JsonNode response, Set<String> paid) {
+    /**
+     * @param paid ids of accounts that have had a payment since their last callback
+     * @param domainChanged when the server last got another domain
+     */
+    public static List<Finding> providers(JsonNode response, Set<String> paid, Instant domainChanged) {
         List<JsonNode> active = response.path("providerAccounts")
                 .valueStream()
                 .filter(account -> account.path("status").asText().equals("ACTIVE"))
@@ -59,8 +63,12 @@ public final class ServiceRules {
             String merchant = account.path("merchantId").asText() + ": ";
             String id = account.path("providerAccountId").asText();
             String secrets = "POST /v1/provider-accounts/" + id + "/secrets.";
-            String endpoint =
-                    "a webhook endpoint at " + account.path("callbackPath").asText();
+            String endpoint = "a webhook endpoint at "
+                    + account.path(account.hasNonNull("callbackUrl") ? "callbackUrl" : "callbackPath")
+                            .asText();
+            Instant lastHeard =
+                    Instant.parse(account.path(account.hasNonNull("lastCallbackAt") ? "lastCallbackAt" : "createdAt")
+                            .asText());
             boolean live = account.path("live").asBoolean();
             if (account.path("keyRejected").asBoolean()) {
                 found.add(failure(merchant + "The provider rejects the API key. Store a valid one with " + secrets));
@@ -72,9 +80,13 @@ public final class ServiceRules {
             if (!account.path("hasWebhookSecret").asBoolean()) {
                 found.add(failure(merchant + "No webhook secret, so callbacks are refused. At the provider, create "
                         + endpoint + ", and store its secret with " + secrets));
-            } else if (!account.hasNonNull("lastCallbackAt") && paid.contains(id)) {
+            } else if (lastHeard.isBefore(domainChanged)) {
+                found.add(warning(merchant
+                        + "No callback has arrived since the domain changed. In the provider's dashboard,"
+                        + " change the URL, so that it has " + endpoint + ". The next callback ends this warning."));
+            } else if (paid.contains(id)) {
                 found.add(warning(
-                        merchant + "Payments were made, but no callback has arrived. Check that the provider has "
+                        merchant + "Payments were made, but no callback has arrived since. Check that the provider has "
                                 + endpoint + ", with the stored secret."));
             }
             if (!live) {
@@ -128,7 +140,13 @@ public final class ServiceRules {
                 : List.of(state);
     }
 
-    public static Finding operators(JsonNode response, boolean approvalLimits) {
+    /** @param lockedOut the names of operators whose passkeys all belong to another domain */
+    public static Finding operators(JsonNode response, List<String> lockedOut, boolean approvalLimits) {
+        if (!lockedOut.isEmpty()) {
+            return warning("The passkeys of " + String.join(", ", lockedOut)
+                    + " belong to another domain, and do not work here."
+                    + " For each, run ./paysaga operators recover --name NAME, and have that person open the link.");
+        }
         List<String> roles = response.path("operators")
                 .valueStream()
                 .filter(operator -> operator.path("passkeys").asInt() > 0)

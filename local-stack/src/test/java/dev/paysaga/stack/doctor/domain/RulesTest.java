@@ -95,7 +95,10 @@ class RulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             live: true                                | false | OK              | callbacks are set up
-            lastCallbackAt: '2026-01-10T12:00:00Z'    | true  | OK              | callbacks are set up
+            lastCallbackAt: '2026-01-10T12:00:00Z'    | false | OK              | callbacks are set up
+            lastCallbackAt: '2026-01-10T12:00:00Z'    | true  | WARNING         | no callback has arrived since
+            lastCallbackAt: '2026-01-04T12:00:00Z'    | false | WARNING         | since the domain changed
+            createdAt: '2026-01-04T12:00:00Z'         | false | WARNING         | since the domain changed
             lastCallbackAt: null                      | true  | WARNING         | no callback has arrived
             hasWebhookSecret: false                   | true  | FAILURE         | /v1/provider-callbacks/a
             keyRejected: true                         | false | FAILURE         | /v1/provider-accounts/a/secrets
@@ -107,9 +110,12 @@ class RulesTest {
             throws IOException {
         JsonNode response = json("""
                 {providerAccounts: [{providerAccountId: 'a', merchantId: 'acme', status: 'ACTIVE', live: true,
-                  hasWebhookSecret: true, callbackPath: '/v1/provider-callbacks/a', %s}]}""".formatted(members));
+                  createdAt: '2026-01-06T12:00:00Z', hasWebhookSecret: true, callbackPath: '/v1/provider-callbacks/a', %s}]}""".formatted(members));
 
-        expect(ServiceRules.providers(response, paid ? Set.of("a") : Set.of()), levels, text);
+        expect(
+                ServiceRules.providers(response, paid ? Set.of("a") : Set.of(), Instant.parse("2026-01-05T12:00:00Z")),
+                levels,
+                text);
     }
 
     @ParameterizedTest
@@ -165,7 +171,8 @@ class RulesTest {
         JsonNode response = json("{operators: [{role: '%s', passkeys: 1}, {role: '%s', passkeys: %d}]}"
                 .formatted(first, second, passkeysOfSecond));
 
-        expect(ServiceRules.operators(response, limits), level, text);
+        expect(ServiceRules.operators(response, List.of(), limits), level, text);
+        expect(ServiceRules.operators(response, List.of("alice"), limits), Level.WARNING, "passkeys of alice");
     }
 
     @ParameterizedTest
