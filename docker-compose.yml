@@ -215,6 +215,9 @@ services:
       KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
       KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 4194304
       KAFKA_HEAP_OPTS: -Xmx320m -Xms320m
+      # Warnings and errors go to the console. By default, the broker also writes hourly files and never deletes them.
+      KAFKA_LOG4J_OPTS: -Dlog4j2.configurationFile=/etc/kafka/docker/tools-log4j2.yaml
+      KAFKA_GC_LOG_OPTS: -Xlog:gc=off
       # The image has this folder, and it belongs to its user: so does a new volume there.
       LOG_DIR: /usr/logs
     volumes:

@@ -176,6 +176,9 @@ services:
       PAYSAGA_CONSOLE_PUBLICURL: ${PAYSAGA_PUBLIC_URL:?}
       PAYSAGA_CONSOLE_APIURL: ${PAYSAGA_PUBLIC_URL:?}
       PAYSAGA_CONSOLE_TRACEURL: !reset null
+      PAYSAGA_CONSOLE_DISK: /disk
+    # Stays empty. It shows the free space of the disk that holds the other volumes.
+    volumes: ["disk:/disk:ro"]
     mem_limit: 352m
 
   # Not started. Without the signing key, the shop could not sign anyone in even if it were.
@@ -189,7 +192,7 @@ services:
 
   caddy:
     <<: *added
-    image: caddy:2.10.2
+    image: caddy:2.11
     user: "10002:10002"
     # The image's binary asks for this capability, and does not start without it.
     cap_add: [NET_BIND_SERVICE]
@@ -221,12 +224,9 @@ services:
       timeout: 10s
       start_period: 60s
       retries: 3
-    depends_on: &services
-      order: { condition: service_healthy }
-      inventory: { condition: service_healthy }
-      account: { condition: service_healthy }
-      notification: { condition: service_healthy }
-      console: { condition: service_healthy }
+    # Not on the services: it must answer while they are down.
+    depends_on: &prepared
+      prepare: { condition: service_completed_successfully }
     mem_limit: 80m
 
   backup:
@@ -236,7 +236,7 @@ services:
       <<: *command-line-environment
       # Leaves most of the memory to pg_dump and restic.
       JDK_JAVA_OPTIONS: -Xmx40m
-    depends_on: *services
+    depends_on: *prepared
     mem_limit: 256m
 
   # Runs one command of ./paysaga and ends.
@@ -258,4 +258,5 @@ networks:
 volumes:
   caddy: {}
   caddy-settings: {}
+  disk: {}
   work: {}

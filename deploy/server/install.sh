@@ -52,7 +52,7 @@ refuse_other_data() {
 }
 
 install_server() {
-    local name='' live='' limits=() no_limits='' response variable draft=$settings.new
+    local name='' live='' limits=() no_limits='' response variable certificate draft=$settings.new
     while [ $# -gt 0 ]; do
         case $1 in
             --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
@@ -70,6 +70,7 @@ install_server() {
     [[ $live =~ ^(true|false|)$ ]] || usage_error "Give either --test-mode or --live."
     refuse_while_restoring
     require_docker
+    require_builder
     refuse_other_data
     require_room
 
@@ -104,9 +105,15 @@ install_server() {
     fi
 
     build_images
+    install_images
+    rm -rf "$last_start"
     start
     print_summary
     rm "$state/installing"
+    # Caddy has had the start of the services to get it.
+    certificate=$(cli doctor --tls-only < /dev/null) ||
+        fail "Paysaga is installed, but $(public_url) does not work yet, so nobody can sign in." "$certificate" \
+            "Caddy keeps asking for a certificate. To check again, run: ./paysaga doctor"
 }
 
 print_summary() {
@@ -115,7 +122,7 @@ print_summary() {
     [ "$(setting ACCOUNT_CARDS_LIVE)" != true ] || mode="live keys only"
     cat << TEXT
 
-Paysaga is running at $(public_url)
+Paysaga is installed for $(public_url)
 
   Stripe            $mode
   Approval limits   ${limits:-off}${limits:+0 in other currencies}

@@ -5,6 +5,7 @@
 # Runs "restore" of the Java command line, and asks for the passphrase unless this server has the right one.
 open_backup() {
     local code=0
+    # For the command line of 0.4.0, which is installed until an upgrade succeeds.
     run_options+=(--env "PAYSAGA_MIGRATIONS=$(printf '%s\n' "$home"/{.,saga-starter}/*/src/main/resources/db/*/V*.sql | sed 's|.*/||')")
     if [ -s "$state/secrets/backup.password" ]; then
         cli restore "$@" < /dev/null || code=$?
@@ -19,17 +20,16 @@ open_backup() {
     cli restore "$@" < /dev/null || return 1
 }
 
-# start_only NAME...
-start_only() { compose up --detach --wait --wait-timeout 900 --no-build "$@" >&2 < /dev/null; }
-
 load_backup() {
     local databases=({order,inventory,account,notification,console}-db) name adopted=yes
     [ -e "$state/restoring" ] || ! has_data || fail "This server has data, and a restore never replaces data." \
         "To give it up, run ./paysaga backup if that still works, then ./paysaga restore --check, then ./paysaga down --volumes."
     [ ! -e "$settings" ] || adopted=
+    require_builder
     prepare_state
     chmod 600 "$state/backup.env"
     build_images
+    install_images
     open_backup "$@" || fail "Nothing was restored."
     if [ -n "$adopted" ]; then
         # New backups go to the folder in which this one was found, not to that of the old server.
@@ -39,7 +39,7 @@ load_backup() {
     fi
 
     touch "$state/restoring"
-    rm -f "$state/installing"
+    rm -f "$state/installing" "$state/upgrading"
     compose down >&2 < /dev/null
     for name in "${databases[@]}" kafka registry; do
         docker volume rm --force "${project}_$name" > /dev/null
@@ -55,7 +55,7 @@ restore() {
     require_docker
     if [[ " $* " =~ \ (-h|--help|--list|--check)\  ]]; then
         prepare_state
-        docker image inspect "$project/cli:installed" > /dev/null 2>&1 || build_images
+        docker image inspect "$project/cli:installed" > /dev/null 2>&1 || { require_builder; build_images; install_images; }
         if [[ " $* " =~ \ (-h|--help)\  ]]; then cli restore --help; else open_backup "$@"; fi
         return
     fi

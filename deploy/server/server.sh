@@ -7,10 +7,11 @@ home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 state=${PAYSAGA_STATE:-$home/.paysaga}
 [[ $state = /* ]] || state=$PWD/$state
 settings=$state/server.env
+last_start=$state/last-start
 # Differs from the demo's, so that "docker compose" without ./paysaga never touches the server's containers or volumes.
 project=${COMPOSE_PROJECT_NAME:-paysaga-server}
 
-say() { printf '%s\n' "$@" >&2; }
+say() { printf '%s\n' "$@" >&2 || true; }
 
 fail() {
     printf 'paysaga: %s\n' "$@" >&2
@@ -65,19 +66,25 @@ public_url() {
 
 owner() { stat -c %u:%g "$home/deploy/containers"; }
 
+# A caller can set this to the folder whose Compose files it needs.
+files=
+
 # PAYSAGA_COMPOSE_FILES names further Compose files, separated by colons.
 compose() {
-    local name local_name='' file files options=(--file "$home/docker-compose.yml" --file "$home/deploy/server/docker-compose.server.yml")
+    local name local_name='' file further options folder=$home
+    [ ! -e "$state/went-back" ] || folder=$last_start
+    folder=${files:-$folder}
+    options=(--file "$folder/docker-compose.yml" --file "$folder/deploy/server/docker-compose.server.yml")
     name=$(domain) || exit
     [[ $name != *.localhost ]] || local_name=$name
-    IFS=: read -r -a files <<< "$(setting PAYSAGA_COMPOSE_FILES)"
-    for file in "${files[@]}"; do
+    IFS=: read -r -a further <<< "$(setting PAYSAGA_COMPOSE_FILES)"
+    for file in "${further[@]}"; do
         [[ $file = /* ]] || file=$home/$file
         options+=(--file "$file")
     done
     [ ! -e "$settings" ] || options+=(--env-file "$settings")
     COMPOSE_PROJECT_NAME=$project PAYSAGA_STATE=$state PAYSAGA_OWNER=$(owner) PAYSAGA_DOMAIN=$name PAYSAGA_LOCAL_DOMAIN=$local_name \
-        PAYSAGA_PUBLIC_URL=$(public_url) PAYSAGA_CADDYFILE_CHECKSUM=$(cksum < "$home/deploy/server/Caddyfile") \
+        PAYSAGA_PUBLIC_URL=$(public_url) PAYSAGA_FILES=$folder PAYSAGA_CADDYFILE_CHECKSUM=$(cksum < "$folder/deploy/server/Caddyfile") \
         docker compose --project-directory "$home" "${options[@]}" "$@"
 }
 
@@ -90,30 +97,6 @@ cli() {
     compose run --rm --no-deps -T "${run_options[@]}" cli "$@"
 }
 
-# at_least VERSION LEAST
-at_least() { [ "$(printf '%s\n' "${1#v}" "$2" | sort -V | head -n 1)" = "$2" ]; }
-
-require_docker() {
-    local version help="See https://docs.docker.com/engine/install/"
-    command -v docker > /dev/null || fail "Docker is not installed. $help"
-    version=$(docker version --format '{{.Server.Version}}') ||
-        fail "Cannot reach Docker. Start it, and run this command as root or as a member of the group docker."
-    at_least "$version" 25 || fail "Docker Engine is $version, and Paysaga needs 25 or newer. $help"
-    version=$(docker compose version --short 2> /dev/null) || fail "Docker's Compose plugin is not installed. $help"
-    at_least "$version" 2.24.4 || fail "Docker Compose is $version, and Paysaga needs 2.24.4 or newer. $help"
-}
-
-# Compose would build a missing image from the checkout, which may be newer than the data.
-require_images() {
-    local name images=()
-    for name in cli order inventory account notification console; do
-        images+=("$project/$name:installed")
-    done
-    docker image inspect "${images[@]}" > /dev/null 2>&1 && return
-    require_docker
-    fail "The images of $project are missing. Check out the release that was running, and run: ./paysaga install"
-}
-
 # "docker compose run" creates all volumes, so only their content tells. One that cannot be read counts as data.
 has_data() {
     local volume data=/var/lib/postgresql/data image
@@ -122,23 +105,6 @@ has_data() {
         docker run --rm --network none --volume "$volume:$data:ro" --entrypoint test "$image" ! -e $data/PG_VERSION >&2 || return 0
     done
     return 1
-}
-
-# The installed images are replaced only when all new ones exist.
-build_images() {
-    local image
-    say "Building the images. This takes a few minutes."
-    # The base images' tags get security updates.
-    if [ "$(setting PAYSAGA_PULL)" != no ]; then
-        while read -r image; do
-            docker pull --quiet "$image" > /dev/null < /dev/null || say "Could not update $image. Using the local one, if there is one."
-        done < <(sed -n 's/^ARG [A-Z]*=//p' "$home/Dockerfile")
-    fi
-    PAYSAGA_IMAGE_TAG=next compose --profile cli build >&2 < /dev/null || fail "The build failed: see above. No container was changed."
-    for image in $(PAYSAGA_IMAGE_TAG=next compose --profile cli config --images | grep ':next$' | sort -u); do
-        docker tag "$image" "${image%:next}:installed"
-        docker image rm "$image" > /dev/null
-    done
 }
 
 # Gives a new file or folder to the checkout's owner, as whom the command line runs.
@@ -167,13 +133,29 @@ export_local_ca() {
     own "$state/local-ca.crt"
 }
 
+# start_only [NAME...]
+start_only() { compose up --detach --wait --wait-timeout 900 --no-build "$@" >&2 < /dev/null; }
+
+# Caddy refuses all requests while this file exists: see upgrade.sh.
+open_shop() { compose exec -T caddy rm -f /tmp/closed > /dev/null 2>&1 < /dev/null || true; }
+
+finish_start() {
+    open_shop
+    export_local_ca
+    remember_start
+}
+
 start() {
     require_images
     prepare_state
     rm -f "$state/catching-up"
-    compose up --detach --wait --wait-timeout 900 --no-build --remove-orphans >&2 < /dev/null ||
+    if ! start_only --remove-orphans; then
+        # Compose gives up at the first failure, whatever it has yet to start.
+        compose up --detach --no-build --no-deps caddy backup > /dev/null 2>&1 < /dev/null || true
+        open_shop
         fail "Not all containers have started. See ./paysaga status and ./paysaga logs NAME, then repeat this command."
-    export_local_ca
+    fi
+    finish_start
 }
 
 # One line per container: service, state, status and ports, separated by tabs.
@@ -203,18 +185,21 @@ require_installation() {
     refuse_while_restoring
     [ -e "$settings" ] || fail "There is no server installation in $state. Create one with: ./paysaga install"
     [ ! -e "$state/installing" ] || fail "The installation has not finished. Run ./paysaga install again."
+    exec 9< "$state"
+    flock --nonblock 9 || fail "Another up, upgrade or restart is running. Wait until it has ended."
     require_docker
     has_data || fail "Docker has no data of $project. Run ./paysaga restore, or ./paysaga install to start with empty databases."
 }
 
-upgrade() {
+up() {
     require_installation
-    say "Backing up with the installed release."
-    cli backup >&2 < /dev/null || fail "The backup failed, so nothing was upgraded. If Paysaga is stopped, start it with: ./paysaga up"
-    build_images
-    start
-    docker image prune --force --filter "label=com.docker.compose.project=$project" > /dev/null || true
-    say "Upgraded. Check the installation with: ./paysaga doctor"
+    if [ -e "$state/upgrading" ]; then
+        say "An upgrade was interrupted."
+        go_back
+    else
+        start
+    fi
+    say "Paysaga is running at $(public_url)"
 }
 
 down() {
@@ -233,7 +218,7 @@ down() {
         [ "$(plain_domain "$confirmed" 2> /dev/null)" = "$(domain)" ] || fail "That is not $(domain). Nothing was stopped or deleted."
     fi
     compose --profile cli down --remove-orphans $volumes >&2 < /dev/null
-    [ -z "$volumes" ] || rm -f "$state/catching-up"
+    [ -z "$volumes" ] || rm -f "$state/catching-up" "$state/upgrading"
     [ -z "$volumes" ] || say "Deleted the data. The settings, secrets and backups in $state are kept."
 }
 
@@ -307,12 +292,7 @@ main() {
             . "$home/deploy/server/restore.sh"
             restore "$@"
             ;;
-        up)
-            require_installation
-            start
-            say "Paysaga is running at $(public_url)"
-            ;;
-        upgrade | down | status | restart) "$command" "$@" ;;
+        up | upgrade | down | status | restart) "$command" "$@" ;;
         logs) compose logs "$@" ;;
         doctor) doctor "$@" ;;
         backup)
@@ -327,5 +307,10 @@ main() {
         *) run_command "$command" "$@" ;;
     esac
 }
+
+# shellcheck source=deploy/server/images.sh
+. "$home/deploy/server/images.sh"
+# shellcheck source=deploy/server/upgrade.sh
+. "$home/deploy/server/upgrade.sh"
 
 main "$@"

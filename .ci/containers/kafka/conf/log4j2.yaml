@@ -1,4 +1,4 @@
-# Stand-in: everything to the console
+# Stand-in: to the console and to a file
 Configuration:
   Appenders:
     Console:
@@ -6,8 +6,12 @@ Configuration:
       target: SYSTEM_OUT
       PatternLayout:
         pattern: "[%d] %p %m (%c)%n"
+    File:
+      name: FILE
+      fileName: "${sys:kafka.logs.dir}/server.log"
   Loggers:
     Root:
       level: INFO
       AppenderRef:
         - ref: STDOUT
+        - ref: FILE

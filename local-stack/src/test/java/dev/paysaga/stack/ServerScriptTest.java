@@ -30,10 +30,16 @@ class ServerScriptTest {
             case "$*" in
                 version*) echo "${ENGINE:-26.1.5+dfsg1}" ;;
                 "compose version"*) echo "${COMPOSE:-v2.26.1}" ;;
+                "buildx version") echo "github.com/docker/buildx ${BUILDX:-v0.13.1+ds1} 1234567" ;;
+                *" ps --all --quiet "*) for name; do :; done; echo "$name" ;;
+                "inspect "*" ${CRASHES:-never}") echo "2 starting" ;;
+                "inspect "*" ${HANGS_UP:-never}") kill -HUP "$(cat "$CALLS.pid")"; echo "0 healthy" ;;
+                "inspect "*) echo "0 healthy" ;;
+                *" logs "*) echo "Caused by: the migration" ;;
                 info*) echo "${MEMORY:-8000000000}" ;;
                 "volume ls"*) echo "${VOLUMES:-}" ;;
                 *PG_VERSION) [ -n "${EMPTY:-}" ] ;;
-                *"config --images") echo paysaga-server/order:next ;;
+                *"config --images") echo "paysaga-server/order:${PAYSAGA_IMAGE_TAG:-installed}"; echo caddy:2.11 ;;
                 *" cli keys"*) echo the-key ;;
             esac
             """;
@@ -45,9 +51,9 @@ class ServerScriptTest {
 
     @BeforeEach
     void simulateDocker() throws IOException {
-        Path docker = Files.createDirectories(folder.resolve("bin")).resolve("docker");
-        assertThat(Files.writeString(docker, DOCKER).toFile().setExecutable(true))
-                .isTrue();
+        simulate("docker", DOCKER);
+        simulate("uname", "#!/bin/sh\necho ${SYSTEM:-Linux}");
+        simulate("lscpu", "#!/bin/sh\necho ${CPU:-x86_64 sse4_2 avx2}");
         environment.put("PATH", folder.resolve("bin") + ":/usr/bin:/bin");
         environment.put("CALLS", folder.resolve("calls").toString());
         environment.put("PAYSAGA_STATE", folder.resolve("state").toString());
@@ -81,6 +87,10 @@ class ServerScriptTest {
             --domain a.example --live --test-mode               |                   | Give either
             --domain a.example                                  | ENGINE=24.0.9     | needs 25 or newer
             --domain a.example                                  | COMPOSE=2.9.0     | needs 2.24.4 or newer
+            --domain a.example                                  | SYSTEM=Darwin     | needs Linux
+            --domain a.example                                  | FAILS=buildx      | Buildx plugin is not installed
+            --domain a.example                                  | COMPOSE=v5.0.1    | needs 0.17 or newer
+            --domain a.example                                  | CPU=x86_64 avx    | lacks AVX2
             --domain a.example                                  | MEMORY=2000000000 | needs 4 GB
             --domain a.example                                  | VOLUMES=order-db  | already has volumes
             """)
@@ -124,11 +134,87 @@ class ServerScriptTest {
     void an_upgrade_backs_up_before_it_builds_and_stops_at_the_first_failure() throws Exception {
         installed();
 
-        assertThat(run("upgrade").calls).containsSubsequence(" cli backup", " build", "tag ", " up ");
+        assertThat(run("upgrade").calls)
+                .containsSubsequence(
+                        " cli backup",
+                        "tag caddy:2.11 ",
+                        "pull --quiet caddy:2.11",
+                        " build\n",
+                        "tag paysaga-server/order:next",
+                        "touch /tmp/closed",
+                        "--force-recreate inventory",
+                        "--force-recreate account",
+                        "rm -f /tmp/closed");
         environment.put("FAILS", " cli backup ");
-        assertThat(run("upgrade").calls).contains(" cli backup").doesNotContain(" build", " up ");
+        assertThat(run("upgrade").calls).contains(" cli backup").doesNotContain(" build\n", " up ");
         environment.put("FAILS", " build ");
-        assertThat(run("upgrade").calls).contains(" build").doesNotContain("tag ", " up ");
+        assertThat(run("upgrade").calls).contains(" build\n").doesNotContain(":next paysaga", " up ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CRASHES  | account                 | account did not become ready. From its log:
+            CRASHES  | order                   | Caused by: the migration
+            FAILS    | console-db kafka        | see Docker's message
+            HANGS_UP | console                 | Starting the new release
+            """)
+    void a_failed_upgrade_starts_the_previous_images_and_settings(String fault, String where, String message)
+            throws Exception {
+        installed();
+        run("up");
+        Files.writeString(state("server.env"), "PAYSAGA_DOMAIN=a.example\nNEW=1\n");
+        environment.put(fault, where);
+
+        Result upgrade = run("upgrade");
+
+        assertRefused(upgrade, message);
+        assertThat(upgrade.code).isOne();
+        String previous = state("last-start/docker-compose.yml").toString();
+        assertThat(upgrade.calls.substring(upgrade.calls.indexOf("touch /tmp/closed")))
+                .containsSubsequence(
+                        " stop order ", "tag paysaga-server/previous:", previous, " up ", "rm -f /tmp/closed")
+                .containsOnlyOnce("rm -f /tmp/closed")
+                .doesNotContain("cli restore", "volume rm");
+        assertThat(upgrade.calls.contains("--force-recreate account")).isEqualTo(where.equals("account"));
+        assertThat(state("server.env")).hasContent("PAYSAGA_DOMAIN=a.example");
+        assertThat(state("server.env.failed")).content().contains("NEW=1");
+
+        environment.remove(fault);
+        assertThat(run("up").calls).contains(previous);
+        assertThat(run("upgrade").code).isZero();
+        assertThat(run("up").calls).doesNotContain(previous);
+    }
+
+    @Test
+    void up_goes_back_after_an_upgrade_was_killed() throws Exception {
+        installed();
+        run("up");
+        Files.createFile(state("upgrading"));
+
+        assertThat(run("up").calls).containsSubsequence("tag paysaga-server/previous:", " up ", "rm -f /tmp/closed");
+        assertThat(run("up").calls).doesNotContain("tag ");
+    }
+
+    @Test
+    void up_notices_a_new_domain() throws Exception {
+        installed();
+        run("up");
+        assertThat(state("domain-changed")).doesNotExist();
+        Files.writeString(state("server.env"), "PAYSAGA_DOMAIN=b.example\n");
+
+        assertThat(run("up").errors).contains("The domain has changed");
+        assertThat(state("domain-changed")).exists();
+    }
+
+    @Test
+    void an_installation_without_a_certificate_fails_after_it_has_shown_the_passphrase() throws Exception {
+        environment.put("FAILS", " doctor --tls-only");
+
+        Result install = run("install --domain a.example");
+
+        assertRefused(install, "https://a.example:6 does not work yet");
+        assertThat(install.output).contains(Files.readString(state("secrets/backup.password")));
+        assertThat(state("installing")).doesNotExist();
     }
 
     @ParameterizedTest
@@ -210,6 +296,11 @@ class ServerScriptTest {
         assertThat(result.code).isNotZero();
     }
 
+    private void simulate(String program, String script) throws IOException {
+        Path file = Files.createDirectories(folder.resolve("bin")).resolve(program);
+        assertThat(Files.writeString(file, script).toFile().setExecutable(true)).isTrue();
+    }
+
     private Path state(String file) {
         return folder.resolve("state").resolve(file);
     }
@@ -231,6 +322,7 @@ class ServerScriptTest {
         builder.environment().clear();
         builder.environment().putAll(environment);
         Process process = builder.start();
+        Files.writeString(folder.resolve("calls.pid"), Long.toString(process.pid()));
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         return new Result(process.waitFor(), output, Files.readString(errors), Files.readString(calls));

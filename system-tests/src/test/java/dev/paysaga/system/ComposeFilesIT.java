@@ -59,8 +59,7 @@ final class ComposeFilesIT {
     @BeforeEach
     void copyFiles() throws IOException {
         try (Stream<Path> files = Stream.concat(
-                Stream.of("docker-compose.yml", "docker-compose.podman.yml")
-                        .map(Repository.ROOT::resolve),
+                Stream.of("docker-compose.yml", "docker-compose.podman.yml").map(Repository.ROOT::resolve),
                 Files.walk(Repository.ROOT.resolve("deploy")))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = clone.resolve(Repository.ROOT.relativize(file));
@@ -114,7 +113,7 @@ final class ComposeFilesIT {
     }
 
     @Test
-    void the_broker_accepts_all_compressions() throws Exception {
+    void the_broker_accepts_all_compressions_and_writes_no_log_files() throws Exception {
         succeeds("up", "--wait", "kafka");
         String broker = "127.0.0.1:" + docker.variable("PAYSAGA_KAFKA_PORT");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker))) {
@@ -126,6 +125,7 @@ final class ComposeFilesIT {
         for (String compression : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
             assertThat(send(broker, compression)).as(compression).isNotNegative();
         }
+        assertThat(succeeds("exec", "-T", "kafka", "ls", "/usr/logs")).isBlank();
     }
 
     @Test
@@ -149,8 +149,7 @@ final class ComposeFilesIT {
                 .with("PAYSAGA_PUBLIC_URL", "https://pay.localhost")
                 .with("PAYSAGA_OWNER", "0:0");
 
-        String settings =
-                succeeds("--file", clone.resolve(SERVER).toString(), "config", "--format", "json");
+        String settings = succeeds("--file", clone.resolve(SERVER).toString(), "config", "--format", "json");
 
         JsonNode services = new ObjectMapper().readTree(settings).path("services");
         assertThat(services.fieldNames()).toIterable().contains("backup").doesNotContain("shop", "sandbox", "cli");
@@ -167,6 +166,42 @@ final class ComposeFilesIT {
                 .satisfies(limits -> assertThat(
                                 limits.stream().mapToLong(limit -> limit).sum())
                         .isLessThanOrEqualTo(3584L << 20));
+    }
+
+    @Test
+    void caddy_responds_without_the_services_and_refuses_requests_during_an_upgrade() {
+        String port = docker.variable("PAYSAGA_SHOP_PORT");
+        String url = "https://pay.localhost:" + port;
+        docker.with("PAYSAGA_DOMAIN", "pay.localhost")
+                .with("PAYSAGA_LOCAL_DOMAIN", "pay.localhost")
+                .with("PAYSAGA_PUBLIC_URL", url)
+                .with("PAYSAGA_OWNER", "0:0")
+                .with("PAYSAGA_BIND_ADDRESS", "127.0.0.1")
+                .with("PAYSAGA_HTTPS_PORT", port)
+                .with("PAYSAGA_HTTP_PORT", docker.variable("PAYSAGA_CONSOLE_PORT"));
+        String server = clone.resolve(SERVER).toString();
+        try {
+            succeeds("--file", server, "up", "--wait", "caddy");
+            assertThat(Await.holds(HEALTH_CHECKS, () -> get(url + "/status").equals("Service Unavailable 503")))
+                    .isTrue();
+            assertThat(get(url + "/v1/orders")).isEqualTo(" 502");
+
+            succeeds("--file", server, "exec", "-T", "caddy", "touch", "/tmp/closed");
+
+            assertThat(get(url + "/status")).isEqualTo("Service Unavailable 503");
+            assertThat(get(url + "/v1/orders")).contains("urn:paysaga:problem:").endsWith("} 503");
+            assertThat(get(url + "/orders"))
+                    .startsWith("Paysaga is being upgraded")
+                    .endsWith(" 503");
+        } finally {
+            compose("--file", server, "down", "--volumes");
+        }
+    }
+
+    /** The body and the status. The certificate is from Caddy's own authority. */
+    private String get(String url) {
+        return docker.program("curl", "--silent", "--insecure", "--noproxy", "*", "--write-out", " %{http_code}", url)
+                .output();
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
@@ -37,14 +38,23 @@ final class Server {
 
     private static final String PROJECT = "paysaga-test-server";
 
-    final CommandLine paysaga = new CommandLine("server");
-    final Path state = Path.of(paysaga.variable("PAYSAGA_STATE"));
-    final Path provider = state.resolveSibling("server-provider");
+    final CommandLine paysaga;
+    final Path state;
+    final Path provider;
 
     /** With its port. It takes those that the other tests' stacks give to shop and console. */
-    final String host = DOMAIN + ":" + paysaga.variable("PAYSAGA_SHOP_PORT");
+    final String host;
 
     Server() {
+        this("server", Repository.ROOT);
+    }
+
+    /** @param name of the state folder */
+    Server(String name, Path checkout) {
+        paysaga = new CommandLine(name).with("CHECKOUT", checkout.toString());
+        state = Path.of(paysaga.variable("PAYSAGA_STATE"));
+        provider = state.resolveSibling("server-provider");
+        host = DOMAIN + ":" + paysaga.variable("PAYSAGA_SHOP_PORT");
         paysaga.with("COMPOSE_PROJECT_NAME", PROJECT)
                 .with("PAYSAGA_PULL", "no")
                 .with("PAYSAGA_BIND_ADDRESS", "127.0.0.1")
@@ -55,9 +65,9 @@ final class Server {
                 .with("CURL_CA_BUNDLE", state.resolve("local-ca.crt").toString());
     }
 
-    /** Runs a shell command in the repository's root. */
+    /** Runs shell commands in the checkout, until one fails. */
     CommandLine.Result shell(String command) {
-        return paysaga.program("bash", "-c", command);
+        return paysaga.program("bash", "-ec", "cd \"$CHECKOUT\"\n" + command);
     }
 
     String succeed(String command) {
@@ -90,6 +100,18 @@ final class Server {
                 "paysaga_" + service);
         assertThat(result.code()).as(result.output()).isZero();
         return result.output().lines().toList();
+    }
+
+    /** An API key for all that {@link ServerLoad} does. */
+    String createKey(String merchant) {
+        String created = succeed("./paysaga keys create --name test --merchant " + merchant
+                + " --scope orders:write orders:read accounts:write accounts:read stock:write providers:write");
+        return Pattern.compile("psk_\\w+")
+                .matcher(created)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
     }
 
     SandboxAccount sandbox(String name) {
@@ -143,10 +165,14 @@ final class Server {
 
         /** @param body null for a GET */
         Response send(String path, @Nullable Map<String, ?> body) {
+            return send(path, body, UUID.randomUUID().toString());
+        }
+
+        Response send(String path, @Nullable Map<String, ?> body, String idempotencyKey) {
             ClassicRequestBuilder request = body == null
                     ? ClassicRequestBuilder.get()
                     : ClassicRequestBuilder.post()
-                            .addHeader("Idempotency-Key", UUID.randomUUID().toString())
+                            .addHeader("Idempotency-Key", idempotencyKey)
                             .setEntity(Services.json(body), ContentType.APPLICATION_JSON);
             try {
                 return http.execute(

@@ -195,11 +195,7 @@ final class ServerIT {
     /** Backs up under load, goes on ordering, deletes every volume, and restores. */
     private static void loseTheServer(int seed, int seconds, Runnable beforeRestore) throws IOException {
         String merchant = "seed-" + seed;
-        String ownKey = find(
-                "(psk_\\w+)",
-                SERVER.succeed(
-                        "./paysaga keys create --name test --merchant " + merchant
-                                + " --scope orders:write orders:read accounts:write accounts:read stock:write providers:write"));
+        String ownKey = SERVER.createKey(merchant);
         ServerLoad load;
         ServerLoad.Order refunded;
         Instant backupAt;

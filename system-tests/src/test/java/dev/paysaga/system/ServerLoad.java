@@ -1,10 +1,12 @@
 package dev.paysaga.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,14 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** A new merchant that places 20 orders per second at a server. A tenth are paid by card, some seconds later. */
+/** A new merchant that places orders at a server, by default 20 per second. A tenth are paid by card, some seconds later. */
 final class ServerLoad implements AutoCloseable {
 
     static final int RATE = 20;
@@ -27,6 +32,8 @@ final class ServerLoad implements AutoCloseable {
     static final long STOCK = 1_000_000;
 
     private static final int WALLETS = 10;
+    private static final int WAITING_IN_OUTAGE = 20;
+    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(15);
 
     /** @param acceptedAt when the response arrived */
     record Order(String id, String number, long amount, boolean card, Instant acceptedAt) {}
@@ -39,9 +46,21 @@ final class ServerLoad implements AutoCloseable {
     private final Random random;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+    private final boolean patient;
+    private final Semaphore waiting = new Semaphore(WAITING_IN_OUTAGE);
     private int placed;
 
     ServerLoad(Server.Client api, SandboxAccount provider, int seed) {
+        this(api, provider, seed, false);
+    }
+
+    /** One order per second. Each request is repeated with its key until it succeeds, and at most 20 orders wait for that. */
+    static ServerLoad throughOutages(Server.Client api, SandboxAccount provider, int seed) {
+        return new ServerLoad(api, provider, seed, true);
+    }
+
+    private ServerLoad(Server.Client api, SandboxAccount provider, int seed, boolean patient) {
+        this.patient = patient;
         this.api = api;
         this.provider = provider;
         this.random = new Random(seed);
@@ -58,7 +77,7 @@ final class ServerLoad implements AutoCloseable {
                 Map.of("provider", "stripe", "apiKey", provider.apiKey(), "webhookSecret", provider.webhookSecret()));
         provider.sendCallbacksTo(
                 Server.callbackUrl(registered.path("callbackPath").asText()));
-        var unused = clock.scheduleAtFixedRate(this::next, 0, 1000 / RATE, TimeUnit.MILLISECONDS);
+        var unused = clock.scheduleAtFixedRate(this::next, 0, patient ? 1000 : 1000 / RATE, TimeUnit.MILLISECONDS);
     }
 
     void awaitMore(long orders) {
@@ -68,6 +87,9 @@ final class ServerLoad implements AutoCloseable {
     }
 
     private void next() {
+        if (patient && !waiting.tryAcquire()) {
+            return;
+        }
         String number = "N-" + ++placed;
         long amount = 100L + random.nextInt(9_900);
         boolean card = random.nextInt(10) == 0;
@@ -86,19 +108,47 @@ final class ServerLoad implements AutoCloseable {
         clients.execute(() -> {
             try {
                 var order = new Order(
-                        api.succeed("/v1/orders", body).path("orderId").asText(), number, amount, card, Instant.now());
+                        succeed("/v1/orders", body).path("orderId").asText(), number, amount, card, Instant.now());
                 accepted.add(order);
                 if (card) {
-                    provider.pay(
-                            awaitOrder(order, payer, any -> any.hasNonNull("nextAction"))
-                                    .at("/nextAction/url")
-                                    .asText(),
-                            TestCard.PAYS);
+                    pay(order, payer);
                 }
             } catch (RuntimeException | AssertionError e) {
                 failures.add(e);
+            } finally {
+                waiting.release();
             }
         });
+    }
+
+    private void pay(Order order, Duration delay) {
+        JsonNode page = awaitOrder(
+                        order,
+                        delay,
+                        any -> any.hasNonNull("nextAction")
+                                || (patient && any.path("status").asText().equals("CANCELED")))
+                .at("/nextAction/url");
+        if (page.isTextual()) {
+            provider.pay(page.asText(), TestCard.PAYS);
+        }
+    }
+
+    private JsonNode succeed(String path, @Nullable Map<String, ?> body) {
+        if (!patient) {
+            return api.succeed(path, body);
+        }
+        String key = UUID.randomUUID().toString();
+        Server.Client.Response response = await().pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .ignoreException(UncheckedIOException.class)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .atMost(LONGEST_OUTAGE)
+                .until(
+                        () -> api.send(path, body, key),
+                        any -> any.status() < 500 && !any.body().contains("request-in-progress"));
+        assertThat(response.status()).as("%s: %s", path, response.body()).isBetween(200, 299);
+        return Server.Client.json(response.body());
     }
 
     JsonNode awaitOrder(Order order, Duration delay, Predicate<JsonNode> condition) {
@@ -106,8 +156,8 @@ final class ServerLoad implements AutoCloseable {
                 .dontCatchUncaughtExceptions()
                 .pollDelay(delay)
                 .pollInterval(Duration.ofSeconds(2))
-                .atMost(Duration.ofMinutes(3))
-                .until(() -> api.succeed("/v1/orders/" + order.id(), null), condition);
+                .atMost(patient ? LONGEST_OUTAGE : Duration.ofMinutes(3))
+                .until(() -> succeed("/v1/orders/" + order.id(), null), condition);
     }
 
     /** Waits until every payer has paid. */

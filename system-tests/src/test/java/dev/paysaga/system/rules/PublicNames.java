@@ -32,8 +32,8 @@ final class PublicNames {
 
     /** Values that Paysaga's scripts pass to its own programs, and variables that only set a listed property. */
     private static final Pattern UNLISTED = Pattern.compile("paysaga\\.(command|home|state)"
-            + "|PAYSAGA_(BUILT|CADDYFILE_CHECKSUM|CONTAINERS|HOST_SOCKETS|IMAGE_TAG|LOCAL_DOMAIN|MIGRATIONS|OWNER)"
-            + "|PAYSAGA_(CONSOLE_\\w+URL|RECONCILIATION_\\w+|WEBHOOKS_\\w+)");
+            + "|PAYSAGA_(BUILT|CADDYFILE_CHECKSUM|CONTAINERS|FILES|HOST_SOCKETS|IMAGE_TAG|LOCAL_DOMAIN|MIGRATIONS|OWNER)"
+            + "|PAYSAGA_(CONSOLE_(\\w+URL|DISK)|RECONCILIATION_\\w+|WEBHOOKS_\\w+)");
 
     private static final Pattern SHELL_FUNCTION = Pattern.compile("(?ms)^([a-z]+)\\w*\\(\\) \\{$(.*?)^}$");
 
@@ -104,7 +104,8 @@ final class PublicNames {
             names.addAll(find(PROPERTY_READ, source));
             names.addAll(find(VARIABLE_IN_JAVA, source));
         }
-        for (String script : read("{paysaga,docker-compose*.yml,**/server/*.yml,**/containers/*.sh," + SERVER_SCRIPTS + "}")) {
+        for (String script :
+                read("{paysaga,docker-compose*.yml,**/server/*.yml,**/containers/*.sh," + SERVER_SCRIPTS + "}")) {
             names.addAll(find(VARIABLE_IN_SCRIPT, script));
         }
         Ports.from(Map.of()).all().forEach(port -> names.add(port.variable()));

@@ -1,0 +1,280 @@
+package dev.paysaga.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.paysaga.sandbox.Books;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * A server of release 0.4.0 through its second month, while a shop places orders. It upgrades to the repository's HEAD, so commit
+ * first. With {@code -Dpaysaga.keep-server=true}, the server keeps running afterwards.
+ */
+@Tag("nightly")
+@ExtendWith(DockerEngine.class)
+@EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "mounting a file system needs root")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class ServerUpgradeIT {
+
+    private static final Duration WAIT = Duration.ofMinutes(5);
+
+    /** The promise of docs/server.md. */
+    private static final Duration NOTICED_WITHIN = Duration.ofMinutes(2);
+
+    private static final Path CHECKOUT = Path.of("target/server-checkout").toAbsolutePath();
+    private static final Server SERVER = new Server("upgraded-server", CHECKOUT);
+    private static final ServerSurroundings AROUND = new ServerSurroundings(SERVER);
+
+    /** By merchant. */
+    private static final Map<String, ServerLoad> LOADS = new HashMap<>();
+
+    @AfterAll
+    static void end() throws IOException {
+        Files.writeString(
+                CHECKOUT.resolveSibling("upgraded-server.log"),
+                SERVER.shell("./paysaga logs --no-color").output());
+        if (!Boolean.getBoolean("paysaga.keep-server")) {
+            SERVER.deleteContainersAndVolumes();
+            AROUND.delete();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void a_server_of_0_4_0_survives_git_pull_and_a_reboot() throws Exception {
+        Files.createDirectories(CHECKOUT);
+        SERVER.deleteContainersAndVolumes();
+        AROUND.delete();
+        SERVER.succeed("""
+                rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete
+                git init --quiet && git fetch --quiet '%s' HEAD && git tag next FETCH_HEAD
+                git checkout --quiet --detach %s
+                """.formatted(Repository.ROOT, Release.all().getLast().commit()));
+        AROUND.create();
+        SERVER.succeed("./paysaga install --no-approval-limits --domain " + Server.DOMAIN);
+
+        withOrders("reboot", () -> {
+            SERVER.succeed("git merge --quiet --ff-only next");
+            SERVER.succeed("ids=\"%s\" && docker kill $ids && docker start $ids".formatted(Server.all("ps")));
+            await().pollInterval(Duration.ofSeconds(5))
+                    .atMost(WAIT)
+                    .until(() -> SERVER.shell("./paysaga status").code() == 0);
+        });
+    }
+
+    @Test
+    @Order(2)
+    void it_survives_a_failed_upgrade_with_its_own_images_and_files() throws Exception {
+        // V136 creates this table. V134 and V135, and the migrations of the other services, succeed.
+        SERVER.sql("account", "create table payment_parts ()");
+
+        withOrders("first-failure", () -> assertUpgradeGoesBack("payment_parts"));
+
+        assertThat(SERVER.sql("order", "select count(*) from order_references")).containsExactly("0");
+        SERVER.succeed("./paysaga backup && ./paysaga restore --check");
+        SERVER.sql("account", "drop table payment_parts");
+    }
+
+    @Test
+    @Order(3)
+    void it_is_upgraded_to_this_build() throws Exception {
+        withOrders(
+                "upgrade", () -> assertThat(SERVER.succeed("./paysaga upgrade")).contains("Upgraded."));
+
+        awaitStatus(200, WAIT);
+        assertThat(SERVER.succeed("docker image ls --quiet paysaga-test-server/previous"))
+                .isBlank();
+        assertThat(SERVER.succeed("docker inspect --format '{{.HostConfig.Memory}}' " + Server.all("ps"))
+                        .lines()
+                        .mapToLong(Long::parseLong)
+                        .sum())
+                .isLessThanOrEqualTo(3584L << 20);
+    }
+
+    @Test
+    @Order(4)
+    void an_upgrade_whose_migration_fails_goes_back_and_later_backups_can_be_restored() throws Exception {
+        Path settings = SERVER.state.resolve("server.env");
+        String before = Files.readString(settings);
+        Files.writeString(settings, "PAYSAGA_BACKUP_EVERY=2h\n", StandardOpenOption.APPEND);
+        SERVER.succeed("""
+                migrations=src/main/resources/db/migration
+                echo 'alter table orders add column later text' > order-service/$migrations/V900__works.sql
+                echo 'alter table payments add column later text not null' > account-service/$migrations/V900__fails.sql
+                sed -i 's/mem_limit: 448m/mem_limit: 440m/' deploy/server/docker-compose.server.yml
+                """);
+
+        withOrders("second-failure", () -> assertUpgradeGoesBack("contains null values"));
+
+        awaitStatus(200, WAIT);
+        assertThat(settings).hasContent(before);
+        assertThat(Path.of(settings + ".failed")).content().contains("=2h");
+        assertThat(SERVER.sql("order", "select count(later) from orders")).containsExactly("0");
+        String running = containers();
+        SERVER.succeed("./paysaga up");
+        assertThat(containers()).isEqualTo(running);
+        SERVER.succeed("git checkout --quiet . && git clean --quiet --force && ./paysaga backup");
+        assertThat(SERVER.succeed("./paysaga restore --check")).contains("is intact");
+    }
+
+    @Test
+    @Order(5)
+    void a_filling_disk_opens_a_work_order_and_then_fails_the_status() throws Exception {
+        withOrders("full-disk", () -> {
+            AROUND.leaveFree(3000);
+            await().pollInterval(Duration.ofSeconds(2)).atMost(WAIT).until(() -> isOpen("DISK_LOW"));
+            assertThat(status()).isEqualTo(200);
+
+            AROUND.leaveFree(0);
+            awaitStatus(503, NOTICED_WITHIN);
+
+            AROUND.deleteFiller();
+            awaitStatus(200, WAIT.multipliedBy(2));
+        });
+
+        await().pollInterval(Duration.ofSeconds(2)).atMost(WAIT).until(() -> !isOpen("DISK_LOW"));
+    }
+
+    @Test
+    @Order(6)
+    void an_outage_without_orders_and_overdue_backups_fail_the_status() {
+        for (String container : List.of("kafka", "inventory-db", "console")) {
+            SERVER.succeed("docker pause paysaga-test-server-%s-1".formatted(container));
+            try {
+                awaitStatus(503, NOTICED_WITHIN);
+            } finally {
+                SERVER.succeed("docker unpause paysaga-test-server-%s-1".formatted(container));
+            }
+            awaitStatus(200, WAIT);
+        }
+
+        SERVER.sql("console", "update backup_status set succeeded_at = now() - interval '3 hours'");
+        awaitStatus(503, NOTICED_WITHIN);
+        SERVER.succeed("./paysaga backup");
+        awaitStatus(200, WAIT);
+    }
+
+    @Test
+    @Order(7)
+    void a_lost_server_is_restored_from_remote_storage() throws Exception {
+        String storage = AROUND.startStorage();
+        Files.writeString(SERVER.state.resolve("backup.env"), storage);
+        SERVER.succeed("./paysaga up && ./paysaga backup");
+        String passphrase = Files.readString(SERVER.state.resolve("secrets/backup.password"));
+
+        SERVER.deleteContainersAndVolumes();
+        AROUND.emptyDisk();
+        SERVER.succeed("rm -rf \"$PAYSAGA_STATE\" && mkdir \"$PAYSAGA_STATE\"");
+        Files.writeString(SERVER.state.resolve("backup.env"), storage);
+        SERVER.succeed("echo " + passphrase + " | ./paysaga restore");
+
+        withOrders("restored", () -> awaitStatus(200, WAIT));
+        LOADS.forEach(ServerUpgradeIT::assertSettledOnce);
+        assertThat(SERVER.succeed("./paysaga reconcile")).contains("no difference");
+    }
+
+    private static void assertUpgradeGoesBack(String cause) {
+        String before = containers();
+
+        CommandLine.Result upgrade = SERVER.shell("./paysaga upgrade");
+
+        System.out.println(upgrade.output().replaceAll("(?m)^(#\\d+ .*| (Container|Volume|Network) .*|)\n", ""));
+        assertThat(upgrade.output()).contains("account did not become ready", cause, "the previous release is running");
+        assertThat(upgrade.code()).isOne();
+        assertThat(containers()).isEqualTo(before);
+        SERVER.succeed("./paysaga status");
+    }
+
+    /** The name, image and memory limit of each running container. */
+    private static String containers() {
+        return SERVER.succeed(
+                "docker inspect --format '{{.Name}} {{.Config.Image}} {{.Image}} {{.HostConfig.Memory}}' %s | sort"
+                        .formatted(Server.all("ps")));
+    }
+
+    private static void withOrders(String merchant, Runnable event) throws IOException {
+        try (Server.Client api = SERVER.client(SERVER.createKey(merchant))) {
+            ServerLoad load = ServerLoad.throughOutages(api, SERVER.sandbox(merchant), merchant.hashCode());
+            try (load) {
+                load.awaitMore(10);
+                event.run();
+                load.awaitMore(10);
+            }
+            LOADS.put(merchant, load);
+            assertSettledOnce(merchant, load);
+        }
+    }
+
+    /** An order that an outage has held up may be canceled. Then its payer has paid nothing. */
+    private static void assertSettledOnce(String merchant, ServerLoad load) {
+        assertThat(load.failures).isEmpty();
+        String orders = "select order_id from orders where merchant_id = '" + merchant + "'";
+        assertThat(SERVER.sql("order", orders))
+                .containsExactlyInAnyOrderElementsOf(
+                        load.accepted.stream().map(ServerLoad.Order::id).toList());
+        // PAID is 40, and CANCELED 51.
+        await().pollInterval(Duration.ofSeconds(2))
+                .atMost(WAIT)
+                .untilAsserted(() -> assertThat(SERVER.sql("order", orders + " and state not in (40, 51)"))
+                        .isEmpty());
+
+        var paid = new ArrayList<>(load.accepted);
+        List<String> canceled = SERVER.sql("order", orders + " and state = 51");
+        paid.removeIf(order -> canceled.contains(order.id()));
+        System.out.printf("%s: %d orders paid, %d canceled%n", merchant, paid.size(), canceled.size());
+        long total = paid.stream().mapToLong(ServerLoad.Order::amount).sum();
+        long byCard = paid.stream()
+                .filter(ServerLoad.Order::card)
+                .mapToLong(ServerLoad.Order::amount)
+                .sum();
+        String posted = "select sum(posted) from accounts where account_key like '" + merchant + "/%s'";
+        assertThat(paid).hasSizeGreaterThanOrEqualTo(10);
+        assertThat(SERVER.sql("account", posted.formatted("shop"))).containsExactly(Long.toString(total));
+        assertThat(SERVER.sql("account", posted.formatted("w%")))
+                .containsExactly(Long.toString(ServerLoad.DEPOSIT - (total - byCard)));
+        Books provider = load.provider.books();
+        assertThat(provider.payments()).extracting(Books.Entry::orderId).doesNotHaveDuplicates();
+        assertThat(provider.net("EUR")).isEqualTo(byCard);
+        for (String service : List.of("order", "inventory", "account", "notification")) {
+            assertThat(SERVER.sql(service, "select event_type from parked_events"))
+                    .as(service)
+                    .isEmpty();
+        }
+    }
+
+    private static boolean isOpen(String kind) {
+        return !SERVER.sql("console", "select 1 from work_orders where status = 'OPEN' and kind = '" + kind + "'")
+                .isEmpty();
+    }
+
+    private static void awaitStatus(int expected, Duration within) {
+        await().pollInterval(Duration.ofSeconds(1))
+                .atMost(within)
+                .untilAsserted(() -> assertThat(status()).isEqualTo(expected));
+    }
+
+    private static int status() {
+        try (Server.Client monitor = SERVER.client("")) {
+            return monitor.send("/status", null).status();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
