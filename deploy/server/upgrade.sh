@@ -85,16 +85,29 @@ replace_containers() {
         start_only --remove-orphans
 }
 
+# Prints the last failed migration, the last root cause, and Spring Boot's explanation of a wrong setting, or else the last lines.
+cause_in_log() {
+    awk '
+        { line = "  " substr($0, 1, 400) "\n"; tail[NR % 5] = line }
+        /Migration of schema .* failed/ { migration = line; sub(/.*Migration of/, "  Migration of", migration) }
+        /^Caused by: / { cause = line }
+        /^Action:/ { explains = 0 }
+        explains && NF { explanation = explanation line }
+        /^Description:/ { explains = 1; explanation = "" }
+        END {
+            printf "%s%s%s", migration, cause, explanation
+            if (cause explanation == "") for (i = 1; i <= 5; i++) printf "%s", tail[(NR + i) % 5]
+        }'
+}
+
 # The containers' logs end with the containers.
 report_failure() {
     local log=$state/failed-upgrade.log
-    (umask 077 && compose logs --no-color --tail 2000 > "$log" 2>&1 < /dev/null) || true
+    (umask 077 && compose logs --no-color --tail 2000 2>&1 < /dev/null | sed 's/\x1b\[2K//' > "$log") || true
     own "$log"
     if [ -n "$culprit" ]; then
         say "" "The upgrade failed: $culprit did not become ready. From its log:"
-        compose logs --no-color --no-log-prefix --tail 2000 "$culprit" 2>&1 < /dev/null |
-            grep -E '^(Caused by|Message|Location|Reason| +(Property|Reason))\b|Application run failed|FAILED TO START| (ERROR|WARN) ' |
-            cut -c 1-300 | tail -n 6 | sed 's/^/  /' >&2 || true
+        docker logs --tail 2000 "$(compose ps --all --quiet "$culprit" < /dev/null)" 2>&1 | cause_in_log >&2 || true
     else
         say "" "The upgrade failed: see Docker's message above."
     fi

@@ -35,7 +35,7 @@ class ServerScriptTest {
                 "inspect "*" ${CRASHES:-never}") echo "2 starting" ;;
                 "inspect "*" ${HANGS_UP:-never}") kill -HUP "$(cat "$CALLS.pid")"; echo "0 healthy" ;;
                 "inspect "*) echo "0 healthy" ;;
-                *" logs "*) echo "Caused by: the migration" ;;
+                "logs "*) echo "Caused by: the migration" ;;
                 info*) echo "${MEMORY:-8000000000}" ;;
                 "volume ls"*) echo "${VOLUMES:-}" ;;
                 *PG_VERSION) [ -n "${EMPTY:-}" ] ;;

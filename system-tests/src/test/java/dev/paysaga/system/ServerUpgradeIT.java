@@ -244,10 +244,11 @@ final class ServerUpgradeIT {
                 .filter(ServerLoad.Order::card)
                 .mapToLong(ServerLoad.Order::amount)
                 .sum();
-        String posted = "select sum(posted) from accounts where account_key like '" + merchant + "/%s'";
         assertThat(paid).hasSizeGreaterThanOrEqualTo(10);
-        assertThat(SERVER.sql("account", posted.formatted("shop"))).containsExactly(Long.toString(total));
-        assertThat(SERVER.sql("account", posted.formatted("w%")))
+        try (Server.Client api = SERVER.client(SERVER.createKey(merchant))) {
+ assertThat(api.succeed("/v1/accounts/shop", null).path("posted").asLong()).isEqualTo(total);
+ } catch (IOException e) { throw new UncheckedIOException(e); }
+        assertThat(SERVER.sql("account", "select sum(posted) from accounts where account_key like '" + merchant + "/w%'"))
                 .containsExactly(Long.toString(ServerLoad.DEPOSIT - (total - byCard)));
         Books provider = load.provider.books();
         assertThat(provider.payments()).extracting(Books.Entry::orderId).doesNotHaveDuplicates();
