@@ -63,6 +63,7 @@ import tools.jackson.databind.json.JsonMapper;
  * tests of the features that its data has, so none is skipped.
  */
 @Tag("full")
+@SecondLane
 final class ReleasedDataIT {
 
     /** After the retention of the topics, so that missing events are no difference. */

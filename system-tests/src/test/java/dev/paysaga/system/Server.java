@@ -104,7 +104,7 @@ final class Server {
 
     /** An API key for all that {@link ServerLoad} does. */
     String createKey(String merchant) {
-        String created = succeed("./paysaga keys create --name test --merchant " + merchant
+        String created = succeed("./paysaga keys create --name " + UUID.randomUUID() + " --merchant " + merchant
                 + " --scope orders:write orders:read accounts:write accounts:read stock:write providers:write");
         return Pattern.compile("psk_\\w+")
                 .matcher(created)

@@ -69,6 +69,7 @@ final class ServerSurroundings {
                 docker run --detach --name %1$s-storage --network %1$s --network-alias storage --tmpfs /var/lib/postgresql/data \
                     --volume "$(readlink -f "$(command -v minio)"):/minio:ro" --entrypoint /minio --env MINIO_UPDATE=off \
                     --env MINIO_BROWSER=off --env MINIO_ROOT_USER=shop --env MINIO_ROOT_PASSWORD=%2$s postgres:17 server /s3
+                docker exec %1$s-storage mkdir -p /s3/shop
                 """.formatted(NAME, secret));
         return "RESTIC_REPOSITORY=s3:http://storage:9000/shop/paysaga\nAWS_ACCESS_KEY_ID=shop\nAWS_SECRET_ACCESS_KEY="
                 + secret + "\n";

@@ -144,6 +144,12 @@ final class ServerUpgradeIT {
 
             AROUND.leaveFree(0);
             awaitStatus(503, NOTICED_WITHIN);
+            await().pollInterval(Duration.ofSeconds(2))
+                    .atMost(WAIT)
+                    .until(() -> SERVER.succeed("docker inspect --format '{{.RestartCount}}' " + Server.all("ps --all"))
+                            .lines()
+                            .anyMatch(crashes -> Integer.parseInt(crashes) > 1));
+            assertThat(status()).isEqualTo(503);
 
             AROUND.deleteFiller();
             awaitStatus(200, WAIT.multipliedBy(2));
@@ -246,9 +252,13 @@ final class ServerUpgradeIT {
                 .sum();
         assertThat(paid).hasSizeGreaterThanOrEqualTo(10);
         try (Server.Client api = SERVER.client(SERVER.createKey(merchant))) {
- assertThat(api.succeed("/v1/accounts/shop", null).path("posted").asLong()).isEqualTo(total);
- } catch (IOException e) { throw new UncheckedIOException(e); }
-        assertThat(SERVER.sql("account", "select sum(posted) from accounts where account_key like '" + merchant + "/w%'"))
+            assertThat(api.succeed("/v1/accounts/shop", null).path("posted").asLong())
+                    .isEqualTo(total);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        assertThat(SERVER.sql(
+                        "account", "select sum(posted) from accounts where account_key like '" + merchant + "/w%'"))
                 .containsExactly(Long.toString(ServerLoad.DEPOSIT - (total - byCard)));
         Books provider = load.provider.books();
         assertThat(provider.payments()).extracting(Books.Entry::orderId).doesNotHaveDuplicates();

@@ -5,12 +5,14 @@ import static dev.paysaga.saga.jdbc.Rows.instant;
 import dev.paysaga.console.status.domain.BackupStatus;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,8 @@ final class BackupJobs implements SchedulingConfigurer {
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
 
+    private static final UUID BACKUPS = EventIds.named(0, "backups");
+
     private static final String READ =
             "select now(), extract(epoch from expected_every)::bigint as seconds, * from backup_status";
 
@@ -43,8 +47,7 @@ final class BackupJobs implements SchedulingConfigurer {
             WorkOrderAnnouncer announcer) {
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.workOrder = new StandingWorkOrder(
-                WorkOrderKind.BACKUP_FAILING, EventIds.named(0, "backups"), workOrders, announcer);
+        this.workOrder = new StandingWorkOrder(BACKUPS, workOrders, announcer);
     }
 
     @Override
@@ -71,7 +74,10 @@ final class BackupJobs implements SchedulingConfigurer {
         if (status.isHealthy()) {
             workOrder.settle("A backup has succeeded.");
         } else {
-            workOrder.report(status.detail(), writtenOffAt -> status.needsWorkOrder(started, writtenOffAt));
+            UUID id = EventIds.next(status.now().toEpochMilli());
+            workOrder.report(
+                    WorkOrder.about(id, WorkOrderKind.BACKUP_FAILING.name(), BACKUPS, null, status.detail()),
+                    writtenOffAt -> status.needsWorkOrder(started, writtenOffAt));
         }
     }
 

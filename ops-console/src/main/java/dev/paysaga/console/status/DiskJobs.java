@@ -3,6 +3,7 @@ package dev.paysaga.console.status;
 import dev.paysaga.console.status.domain.DiskSpace;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import java.io.File;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,8 @@ final class DiskJobs implements SchedulingConfigurer {
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
 
+    private static final UUID DISK = EventIds.named(0, "disk");
+
     private final @Nullable Path folder;
     private final JdbcOperations jdbc;
     private final TransactionOperations transaction;
@@ -46,8 +50,7 @@ final class DiskJobs implements SchedulingConfigurer {
         }
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.workOrder =
-                new StandingWorkOrder(WorkOrderKind.DISK_LOW, EventIds.named(0, "disk"), workOrders, announcer);
+        this.workOrder = new StandingWorkOrder(DISK, workOrders, announcer);
     }
 
     @Override
@@ -78,7 +81,10 @@ final class DiskJobs implements SchedulingConfigurer {
             if (space.isAmple()) {
                 workOrder.settle("The disk has " + space.text() + ".");
             } else {
-                workOrder.report(space.detail(), writtenOffAt -> space.needsWorkOrder(Instant.now(), writtenOffAt));
+                UUID id = EventIds.next(System.currentTimeMillis());
+                workOrder.report(
+                        WorkOrder.about(id, WorkOrderKind.DISK_LOW.name(), DISK, null, space.detail()),
+                        writtenOffAt -> space.needsWorkOrder(Instant.now(), writtenOffAt));
             }
         });
     }

@@ -1,7 +1,5 @@
 package dev.paysaga.console.status;
 
-import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrder.Resolution;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
@@ -18,20 +16,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param aggregate the same for all work orders of the kind, so that their webhooks are sent in order
  */
-record StandingWorkOrder(WorkOrderKind kind, UUID aggregate, WorkOrders workOrders, WorkOrderAnnouncer announcer) {
+record StandingWorkOrder(UUID aggregate, WorkOrders workOrders, WorkOrderAnnouncer announcer) {
 
-    /** @param needed decides whether to open one, given when an operator wrote off the latest, if that happened */
-    void report(String detail, Predicate<@Nullable Instant> needed) {
+    /**
+     * @param current is opened, or gives the open one its text
+     * @param needed decides whether to open one, given when an operator wrote off the latest, if that happened
+     */
+    void report(WorkOrder current, Predicate<@Nullable Instant> needed) {
         List<WorkOrder> all = workOrders.of(aggregate);
         WorkOrder open = all.stream().filter(WorkOrder::isOpen).findAny().orElse(null);
         if (open == null) {
             Resolution last = all.isEmpty() ? null : all.getLast().resolution();
             if (needed.test(last != null && last.action().equals(Action.WRITE_OFF.name()) ? last.resolvedAt() : null)) {
-                UUID id = EventIds.next(System.currentTimeMillis());
-                announcer.openAll(List.of(WorkOrder.about(id, kind.name(), aggregate, null, detail)));
+                announcer.openAll(List.of(current));
             }
-        } else if (!open.detail().equals(detail)) {
-            workOrders.amend(open.id(), detail);
+        } else if (!open.detail().equals(current.detail())) {
+            workOrders.amend(open.id(), current.detail());
         }
     }
 
