@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -77,7 +78,15 @@ record HandlerMethod(String bean, Class<?> beanClass, Method method, String topi
                 !isJson() || eventClass().isRecord() && eventClass() != ReceivedEvent.class,
                 "must take a Java record or a generated Avro class");
         List<String> unreadable = isJson() ? JsonFormat.unreadableParts(eventType()) : List.of();
-        require(unreadable.isEmpty(), "takes an event that cannot be read from JSON: " + String.join("; ", unreadable));
+        if (!unreadable.isEmpty()) {
+            // Not an error: the application works while those fields are null or empty.
+            LoggerFactory.getLogger(HandlerMethod.class)
+                    .warn(
+                            "{}.{} takes an event that is parked if one of these fields has a value: {}",
+                            method.getDeclaringClass().getSimpleName(),
+                            method.getName(),
+                            String.join("; ", unreadable));
+        }
         require(method.getReturnType() == void.class, "must return void; publish events with EventPublisher");
         require(
                 (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,

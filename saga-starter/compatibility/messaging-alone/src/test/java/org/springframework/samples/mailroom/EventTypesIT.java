@@ -2,10 +2,10 @@ package org.springframework.samples.mailroom;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.saga.inbox.EventHandler;
+import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.testkit.KafkaBroker;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -51,8 +51,12 @@ final class EventTypesIT {
     record Franked(List<Postage> postage) {}
 
     static class Franking {
+        final List<Franked> handled = new CopyOnWriteArrayList<>();
+
         @EventHandler(topic = "${mail.topic}")
-        void check(Franked letter) {}
+        void check(Franked letter) {
+            handled.add(letter);
+        }
     }
 
     @Test
@@ -109,11 +113,16 @@ final class EventTypesIT {
     }
 
     @Test
-    void a_handler_whose_event_cannot_be_read_is_refused_at_start() {
-        try (var mailroom = new RunningMailroom("sealed")) {
-            assertThatThrownBy(() -> mailroom.start(Franking.class))
-                    .rootCause()
-                    .hasMessageContainingAll("Franking.check", "Franked.postage[]", "@JsonTypeInfo");
+    void a_field_that_cannot_be_read_is_named_at_start_and_parks_only_events_that_use_it(CapturedOutput log) {
+        try (var mailroom = new RunningMailroom("sealed").start(Franking.class)) {
+            mailroom.publish("a", new Franked(List.of(new Postage.Stamp(1))));
+            mailroom.publish("b", new Franked(List.of()));
+
+            await().atMost(PATIENCE)
+                    .until(() -> mailroom.bean(Franking.class).handled.size() == 1
+                            && mailroom.bean(ParkedEvents.class).waiting() == 1);
+            assertThat(mailroom.bean(Franking.class).handled).containsExactly(new Franked(List.of()));
+            assertThat(log).contains("Franking.check", "Franked.postage[]", "@JsonTypeInfo");
         }
     }
 }
