@@ -2,8 +2,9 @@ package dev.example.bookshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
+import dev.example.bookshop.Submission.Result;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.annotation.Order;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewFilter;
 
-/** Sends each request with and without an Idempotency-Key, and compares what JPA saved. */
+/** The deprecated explicit saves. Sends each request with and without an Idempotency-Key, and compares what JPA saved. */
 @Tag("full")
 @ParameterizedClass
 @EnumSource
@@ -23,13 +24,19 @@ final class ExplicitSavesIT {
     enum OpenInView {
         INTERCEPTOR,
         FILTER,
-        OFF
+        OFF;
+
+        TestShop start(TestShop shop, Class<?>... beans) {
+            shop.properties.put("spring.jpa.open-in-view", this == INTERCEPTOR);
+            shop.properties.put("saga.consumer.enabled", false);
+            return shop.start(
+                    Stream.concat(Stream.of(beans), this == FILTER ? Stream.of(ViewFilter.class) : Stream.empty())
+                            .toArray(Class<?>[]::new));
+        }
     }
 
     @Order(0)
     static class ViewFilter extends OpenEntityManagerInViewFilter {}
-
-    private record Result(int status, String body, Map<String, Object> row) {}
 
     private static final String KEY = "Idempotency-Key";
     private static final String FORM = "application/x-www-form-urlencoded";
@@ -46,15 +53,11 @@ final class ExplicitSavesIT {
     @BeforeParameterizedClassInvocation
     static void start(OpenInView openInView) throws Exception {
         shop = new TestShop();
-        shop.properties.put("spring.jpa.open-in-view", openInView == OpenInView.INTERCEPTOR);
-        shop.properties.put("saga.consumer.enabled", false);
+        shop.properties.put("saga.idempotency.transactions", "request");
+        shop.properties.put("saga.idempotency.explicit-saves", true);
         shop.properties.put("server.tomcat.threads.max", 1); // state that leaks reaches the next request
         shop.properties.put("server.tomcat.threads.min-spare", 1);
-        if (openInView == OpenInView.FILTER) {
-            shop.start(EditingStyles.class, ViewFilter.class);
-        } else {
-            shop.start(EditingStyles.class);
-        }
+        openInView.start(shop, EditingStyles.class);
         editor = shop.visitor().signIn("user");
     }
 
@@ -147,15 +150,7 @@ final class ExplicitSavesIT {
     }
 
     private static Result post(String route, String title, String... headers) throws Exception {
-        String isbn = shop.bookWithCopies(1);
-        var response = editor.post("/styles/" + isbn + "/" + route, FORM, "title=" + title, headers)
-                .get();
-        return new Result(
-                response.statusCode(),
-                response.statusCode() == 500 ? "" : response.body(),
-                shop.jdbc.queryForMap(
-                        "select title, copies, version, (select count(*) from purchase where isbn = book.isbn) from book"
-                                + " where isbn = ?",
-                        isbn));
+        var request = new Submission(shop, route, title);
+        return request.result(request.send(editor, headers));
     }
 }

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Idempotency keys with form login, JPA and open-in-view, and without explicit saves. */
+/** Idempotency keys with form login, JPA and open-in-view, and one transaction per request. */
 @Tag("full")
 final class IdempotentPurchaseIT {
     private static final String KEY = "Idempotency-Key";
@@ -38,7 +38,7 @@ final class IdempotentPurchaseIT {
     @BeforeAll
     static void start() {
         SHOP.properties.put("saga.idempotency.excluded-paths", "/previews/**");
-        SHOP.properties.put("saga.idempotency.explicit-saves", ""); // unset
+        SHOP.properties.put("saga.idempotency.transactions", ""); // unset
         SHOP.start(Additions.class);
     }
 

@@ -6,13 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.testkit.KafkaBroker;
 import java.io.IOException;
-import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,23 +20,15 @@ final class KilledInMidFlowIT {
 
     @Test
     void each_effect_happens_once() throws Exception {
-        int port;
-        try (var free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
-        shop.properties.put("server.port", port);
         shop.properties.put("saga.idempotency.lease", "1s");
         // A static member gets its partitions back at once after a restart.
         shop.properties.put("spring.kafka.consumer.properties.group.instance.id", "only");
         shop.properties.put("spring.kafka.listener.auto-startup", false);
-        Process process = startProcess();
         try (shop;
+                var process = new ShopProcess(shop);
                 Connection locks = shop.database.dataSource().getConnection();
                 Statement sql = locks.createStatement()) {
-            Customer customer = await().atMost(TestShop.PATIENCE)
-                    .failFast("see target/killed.log", () -> !process.isAlive())
-                    .ignoreExceptions()
-                    .until(() -> new Customer(port).signIn("user"), Objects::nonNull);
+            Customer customer = process.awaitCustomer();
             String isbn = shop.bookWithCopies(100);
             String receipt = customer.buy(isbn, KEY, "completed").get().body();
             shop.awaitCopies(isbn, 98);
@@ -54,13 +42,12 @@ final class KilledInMidFlowIT {
             sql.execute("lock table outbox in share mode");
             var interrupted = customer.buy(isbn, KEY, "in-request");
             awaitBlocked("insert into outbox");
-            process.destroyForcibly().waitFor();
+            process.kill();
             locks.rollback();
             assertThatThrownBy(interrupted::get).hasCauseInstanceOf(IOException.class);
             // The relay sends everything again, as if it had died before recording its progress.
             shop.jdbc.update("update relay_state set server = 0");
 
-            shop.properties.put("server.port", 0);
             shop.properties.remove("saga.idempotency.lease");
             Customer again = shop.start().visitor().signIn("user");
             assertThat(again.buy(isbn, KEY, "completed").get().body()).isEqualTo(receipt);
@@ -79,26 +66,7 @@ final class KilledInMidFlowIT {
             assertThat(shop.jdbc.queryForList("select id from purchase")).hasSize(4);
             assertThat(shop.jdbc.queryForList("select id from outbox")).hasSize(4);
             shop.awaitCopies(isbn, 92);
-        } finally {
-            process.destroyForcibly();
         }
-    }
-
-    private Process startProcess() throws IOException {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:MetaspaceSize=256m",
-                "-XX:ReservedCodeCacheSize=240m",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                BookshopApplication.class.getName()));
-        command.addAll(shop.arguments());
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(Path.of("target", "killed.log").toFile())
-                .start();
     }
 
     private void awaitBlocked(String statement) {

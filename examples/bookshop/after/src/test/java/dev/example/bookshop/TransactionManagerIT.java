@@ -20,6 +20,8 @@ final class TransactionManagerIT {
 
     TransactionManagerIT() {
         shop.properties.put("saga.consumer.enabled", false);
+        shop.properties.put("saga.idempotency.transactions", "");
+        shop.properties.put("saga.idempotency.explicit-saves", true);
     }
 
     @Test
@@ -44,7 +46,9 @@ final class TransactionManagerIT {
 
         shop.start(OwnManager.class);
 
-        assertThat(log.getAll()).containsOnlyOnce("Set saga.idempotency.explicit-saves=true");
+        assertThat(log.getAll())
+                .containsOnlyOnce("Set saga.idempotency.transactions=application")
+                .contains("ignores the isolation levels");
     }
 
     static class OwnManager {

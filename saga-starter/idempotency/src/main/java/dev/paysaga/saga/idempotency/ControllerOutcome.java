@@ -5,6 +5,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.TransactionStatus;
@@ -27,19 +29,25 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
 
     private static final String FORM_REFUSED = ATTRIBUTE + ".formRefused";
 
-    /** @param entityForms see {@link EntityForms} */
+    /**
+     * @param isSaved whether the controller has saved an entity explicitly
+     * @param entityForms see {@link EntityForms}
+     */
     private record Effect(
             TransactionStatus transaction,
             BufferedResponse response,
             boolean savesEveryChange,
+            Predicate<Object> isSaved,
             List<DataBinder> entityForms) {}
 
     static void register(
             HttpServletRequest request,
             TransactionStatus transaction,
             BufferedResponse response,
-            boolean savesEveryChange) {
-        request.setAttribute(ATTRIBUTE, new Effect(transaction, response, savesEveryChange, new ArrayList<>()));
+            boolean savesEveryChange,
+            Predicate<Object> isSaved) {
+        request.setAttribute(
+                ATTRIBUTE, new Effect(transaction, response, savesEveryChange, isSaved, new ArrayList<>()));
     }
 
     static boolean savesEveryChange(HttpServletRequest request) {
@@ -50,6 +58,14 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
         if (request.getAttribute(ATTRIBUTE) instanceof Effect effect) {
             effect.entityForms().add(entityForm);
         }
+    }
+
+    static List<Object> boundEntities(HttpServletRequest request) {
+        return request.getAttribute(ATTRIBUTE) instanceof Effect effect
+                ? effect.entityForms().stream()
+                        .map(form -> Objects.requireNonNull(form.getTarget()))
+                        .toList()
+                : List.of();
     }
 
     /** Whether the controller returned with binding errors, which Spring MVC usually sends with status 200 or 302. */
@@ -76,12 +92,16 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
     @Override
     public void postHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable ModelAndView view) {
+        if (showsErrors(request, view)) {
+            request.setAttribute(FORM_REFUSED, true);
+            return;
+        }
         if (!(request.getAttribute(ATTRIBUTE) instanceof Effect effect)
                 || effect.transaction().isCompleted()) {
             return;
         }
         try {
-            if (refusesForm(request, view, effect)) {
+            if (refusesEntity(request, effect)) {
                 request.setAttribute(FORM_REFUSED, true);
             } else if (effect.savesEveryChange() && !effect.transaction().isRollbackOnly()) {
                 effect.transaction().flush();
@@ -92,16 +112,18 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
         }
     }
 
-    /** @throws IllegalStateException if a commit could save refused input, and a rollback could lose accepted input */
-    private static boolean refusesForm(HttpServletRequest request, @Nullable ModelAndView view, Effect effect) {
-        if (view != null
+    private static boolean showsErrors(HttpServletRequest request, @Nullable ModelAndView view) {
+        return view != null
                 && (hasErrors(view.getModel().values())
                         || hasErrors(
-                                RequestContextUtils.getOutputFlashMap(request).values()))) {
-            return true;
-        }
+                                RequestContextUtils.getOutputFlashMap(request).values()));
+    }
+
+    /** @throws IllegalStateException if a commit could save refused input, and a rollback could lose accepted input */
+    private static boolean refusesEntity(HttpServletRequest request, Effect effect) {
         boolean invalidEntity = effect.entityForms().stream()
-                .anyMatch(form -> form.getBindingResult().hasErrors());
+                .anyMatch(form -> form.getBindingResult().hasErrors()
+                        && !effect.isSaved().test(Objects.requireNonNull(form.getTarget())));
         Assert.state(
                 !invalidEntity || effect.response().getStatus() >= 400,
                 () -> request.getRequestURI() + " was rolled back: its form has errors and is bound to an entity, but"

@@ -7,8 +7,6 @@ import jakarta.persistence.EntityManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -21,28 +19,22 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Sets up {@link RequestEntities}. It is not the default, because a program for 0.3.0 may rely on saves without a transaction. */
+/** Sets up {@link RequestEntities} for the deprecated {@code saga.idempotency.explicit-saves}. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass({JpaTransactionManager.class, EntityManager.class})
 final class ExplicitSavesConfiguration {
     private static final String PROPERTY = "saga.idempotency.explicit-saves";
     private static final String NEEDS = PROPERTY + " needs Hibernate and Spring's own JpaTransactionManager";
 
-    @Bean
-    @ConditionalOnBooleanProperty(PROPERTY)
-    static BeanPostProcessor sagaJoinReporting() {
-        return new BeanPostProcessor() {
-            @Override
-            public Object postProcessBeforeInitialization(Object bean, String name) {
-                if (!(bean instanceof JpaTransactionManager manager)) {
-                    return bean;
-                }
-                Assert.state(
-                        bean.getClass() == JpaTransactionManager.class,
-                        () -> NEEDS + ", not " + bean.getClass().getName());
-                return new JoinReportingTransactions(manager);
-            }
-        };
+    /** Replaces JPA's transaction manager. */
+    static Object reporting(Object bean) {
+        if (!(bean instanceof JpaTransactionManager manager)) {
+            return JoinedTransactions.reporting(bean);
+        }
+        Assert.state(
+                bean.getClass() == JpaTransactionManager.class,
+                () -> NEEDS + ", not " + bean.getClass().getName());
+        return new JoinReportingTransactions(manager);
     }
 
     @Bean
@@ -50,16 +42,17 @@ final class ExplicitSavesConfiguration {
     ExplicitSaves sagaExplicitSaves(
             RequestProperties properties, PlatformTransactionManager transactions, ListableBeanFactory beans) {
         Boolean explicit = properties.explicitSaves();
-        if (Boolean.FALSE.equals(explicit) || beans.getBeanNamesForType(EntityManagerFactory.class).length == 0) {
+        if (properties.leavesTransactionsAlone()
+                || Boolean.FALSE.equals(explicit)
+                || (explicit == null && properties.transactions() != null)
+                || beans.getBeanNamesForType(EntityManagerFactory.class).length == 0) {
             return null;
         }
         if (explicit == null) {
             LoggerFactory.getLogger(getClass())
-                    .warn(
-                            "In a request with an Idempotency-Key, JPA saves every change to a loaded entity, even"
-                                    + " without save(). Set {}=true to flush only in your own transactions, or"
-                                    + " false if you rely on this",
-                            PROPERTY);
+                    .warn("In a request with an Idempotency-Key, JPA saves every change to a loaded entity, even"
+                            + " without save(). Set saga.idempotency.transactions=application to leave your"
+                            + " transactions alone, or request if you rely on this");
             return null;
         }
         if (!(transactions instanceof JoinReportingTransactions manager)

@@ -12,7 +12,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.EntityManager;
 import java.util.List;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -72,6 +75,44 @@ public class IdempotencyAutoConfiguration {
                 "idempotency-retention", properties.cleanUpInterval(), FirstRun.AFTER_INTERVAL, retention::cleanUp);
     }
 
+    /** Lets the {@link Execution} see the application's commits, or its joined transactions. */
+    @Bean
+    static BeanPostProcessor sagaTransactionWatch(Environment environment) {
+        RequestProperties properties =
+                Binder.get(environment).bindOrCreate("saga.idempotency", RequestProperties.class);
+        if (properties.leavesTransactionsAlone()) {
+            return new WatchedDataSources(properties.otherDataSources());
+        }
+        boolean explicitSaves = Boolean.TRUE.equals(properties.explicitSaves()) && RequestTransaction.HAS_HIBERNATE;
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessBeforeInitialization(Object bean, String name) {
+                return explicitSaves ? ExplicitSavesConfiguration.reporting(bean) : JoinedTransactions.reporting(bean);
+            }
+        };
+    }
+
+    @Bean
+    Execution sagaExecution(
+            ListableBeanFactory beans,
+            KeyStore keys,
+            SagaDatabase database,
+            PlatformTransactionManager transactions,
+            ObjectProvider<ExplicitSaves> explicitSaves) {
+        if (beans.getBean("sagaTransactionWatch") instanceof WatchedDataSources sources) {
+            sources.requireOne(beans, transactions, database.jdbc());
+            return new ApplicationTransactions(keys, transactions);
+        }
+        if (!(transactions instanceof JoinedTransactions.Reporting)) {
+            LoggerFactory.getLogger(getClass())
+                    .warn(
+                            "In a request with an Idempotency-Key, {} ignores the isolation levels of your transactions."
+                                    + " If you set any, set saga.idempotency.transactions=application",
+                            transactions.getClass().getName());
+        }
+        return new RequestTransaction(keys, transactions, explicitSaves.getIfAvailable());
+    }
+
     @Bean
     ControllerOutcome sagaControllerOutcome() {
         return new ControllerOutcome();
@@ -107,7 +148,7 @@ public class IdempotencyAutoConfiguration {
             SagaDatabase database,
             ObjectProvider<GroupedPost<?>> grouped,
             PlatformTransactionManager transactions,
-            ObjectProvider<ExplicitSaves> explicitSaves,
+            Execution execution,
             ObjectProvider<ProblemWriter> problems,
             ObjectProvider<MeterRegistry> registry) {
         boolean standalone = IntegrationProperties.isStandalone(environment);
@@ -136,10 +177,8 @@ public class IdempotencyAutoConfiguration {
                 requests.within(properties.paths()),
                 reader,
                 standalone,
-                keys,
                 groups,
-                transactions,
-                explicitSaves.getIfAvailable(),
+                execution,
                 problems.getIfAvailable(() -> new ProblemWriter(JsonMapper.shared())),
                 new KeyMetrics(meters));
     }

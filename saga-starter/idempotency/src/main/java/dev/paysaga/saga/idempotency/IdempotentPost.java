@@ -4,7 +4,6 @@ import dev.paysaga.saga.idempotency.Claim.Finished;
 import dev.paysaga.saga.idempotency.Claim.Granted;
 import dev.paysaga.saga.idempotency.Claim.InProgress;
 import dev.paysaga.saga.idempotency.Claim.OtherRequest;
-import dev.paysaga.saga.jdbc.RoundTrip.RowsAreMissing;
 import dev.paysaga.saga.web.FilterOrder;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
@@ -14,43 +13,21 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.postgresql.util.PSQLState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
-import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
-import org.springframework.web.servlet.DispatcherServlet;
 
 /**
  * Gives a POST one effect, however often it is sent (draft-ietf-httpapi-idempotency-key-header-07).
  *
- * <p>The key is claimed in a commit of its own. Then the controller runs in one transaction that also stores its response, so that
- * an effect never exists without its response. The response decides about both:
- *
- * <pre>
- * response                                         effect        response     key
- * below 400                                        committed     stored       kept
- * below 400, but the transaction was rolled back   rolled back   500          released
- * 4xx, decided and returned                        committed     stored       kept
- * 4xx, decided and thrown                          rolled back   stored       kept
- * 400, 401, 403, 405, 406, 413, 415, 429           rolled back   not stored   released
- * a form with binding errors                       rolled back   not stored   released
- * 5xx, or an unhandled exception                   rolled back   not stored   released
- * any, but another request has taken over          rolled back   409          of the other
- * </pre>
+ * <p>The key is claimed in a commit of its own, and the request then runs in an {@link Execution}.
  *
  * <p>A request to a {@link GroupedPost} takes this path only if it cannot be committed in a group.
  */
@@ -60,16 +37,11 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(IdempotentPost.class);
 
-    /** Refusals that depend on more than the request, such as the token or the time: the same request can succeed later. */
-    private static final Set<Integer> NOT_DECIDED = Set.of(400, 401, 403, 405, 406, 413, 415, 429);
-
     private final Predicate<HttpServletRequest> covered;
     private final RequestReader reader;
     private final boolean standalone;
-    private final KeyStore keys;
     private final List<PostGroups<?>> groups;
-    private final PlatformTransactionManager transactions;
-    private final @Nullable ExplicitSaves explicitSaves;
+    private final Execution execution;
     private final ProblemWriter problems;
     private final KeyMetrics metrics;
 
@@ -78,19 +50,15 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             Predicate<HttpServletRequest> covered,
             RequestReader reader,
             boolean standalone,
-            KeyStore keys,
             List<PostGroups<?>> groups,
-            PlatformTransactionManager transactions,
-            @Nullable ExplicitSaves explicitSaves,
+            Execution execution,
             ProblemWriter problems,
             KeyMetrics metrics) {
         this.covered = covered;
         this.reader = reader;
         this.standalone = standalone;
-        this.keys = keys;
         this.groups = groups;
-        this.transactions = transactions;
-        this.explicitSaves = explicitSaves;
+        this.execution = execution;
         this.problems = problems;
         this.metrics = metrics;
     }
@@ -134,7 +102,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
                 return;
             }
         }
-        Claim claim = keys.claim(keyed.key(), keyed.fingerprint());
+        Claim claim = execution.keys().claim(keyed.key(), keyed.fingerprint());
         metrics.count(claim);
         switch (claim) {
             case Granted granted ->
@@ -154,9 +122,9 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             SynchronousRequest request, HttpServletResponse response, FilterChain chain, IdempotencyKey key, UUID token)
             throws ServletException, IOException {
         BufferedResponse buffered = new BufferedResponse(response, standalone);
-        TransactionOutcome outcome;
+        Execution.Outcome outcome;
         try {
-            outcome = handleInTransaction(request, buffered, chain, key, token);
+            outcome = execution.run(request, buffered, chain, key, token);
         } catch (Throwable failure) {
             release(key, token);
             throw failure;
@@ -177,85 +145,10 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
         }
     }
 
-    private enum TransactionOutcome {
-        STORED,
-        NOT_STORED,
-        /** The lease had ended and another request has taken over. */
-        FENCED
-    }
-
-    private TransactionOutcome handleInTransaction(
-            SynchronousRequest request, BufferedResponse buffered, FilterChain chain, IdempotencyKey key, UUID token)
-            throws ServletException, IOException {
-        TransactionStatus effect = transactions.getTransaction(TransactionDefinition.withDefaults());
-        try {
-            // In an outer transaction, such as a test's, JPA also saves every change without a key.
-            ExplicitSaves saves = effect.isNewTransaction() ? explicitSaves : null;
-            if (saves != null) {
-                saves.applyTo(request);
-            }
-            ControllerOutcome.register(request, effect, buffered, saves == null);
-            chain.doFilter(request, buffered);
-            boolean undone =
-                    effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;
-            if (buffered.getStatus() >= 500
-                    || NOT_DECIDED.contains(buffered.getStatus())
-                    || ControllerOutcome.refusedForm(request)) {
-                transactions.rollback(effect);
-                return TransactionOutcome.NOT_STORED;
-            }
-            if (undone) {
-                transactions.rollback(effect);
-                return storeRefusal(buffered, key, token);
-            }
-            try {
-                keys.complete(key, token, buffered.stored());
-                transactions.commit(effect);
-                return TransactionOutcome.STORED;
-            } catch (RowsAreMissing overtaken) {
-                if (!effect.isCompleted()) {
-                    transactions.rollback(effect);
-                }
-                return TransactionOutcome.FENCED;
-            } catch (DataAccessException e) {
-                if (effect.isCompleted() || !followsCaughtSqlError(e)) {
-                    throw e;
-                }
-                transactions.rollback(effect);
-                return storeRefusal(buffered, key, token);
-            }
-        } catch (Throwable failure) {
-            if (!effect.isCompleted()) {
-                transactions.rollback(effect);
-            }
-            throw failure;
-        }
-    }
-
-    /** PostgreSQL refuses every statement of a transaction after an error, even if the controller has caught it. */
-    private static boolean followsCaughtSqlError(DataAccessException e) {
-        return e.getCause() instanceof SQLException cause
-                && PSQLState.IN_FAILED_SQL_TRANSACTION.getState().equals(cause.getSQLState());
-    }
-
-    /** A refusal can be stored without an effect, a success cannot. */
-    private TransactionOutcome storeRefusal(BufferedResponse buffered, IdempotencyKey key, UUID token) {
-        if (buffered.getStatus() < 400) {
-            throw new IllegalStateException(
-                    "The response had the status " + buffered.getStatus() + ", but its transaction was rolled back");
-        }
-        try {
-            keys.complete(key, token, buffered.stored());
-            return TransactionOutcome.STORED;
-        } catch (RowsAreMissing overtaken) {
-            return TransactionOutcome.FENCED;
-        }
-    }
-
     /** If this fails, the key is free again at the end of its lease. */
     private void release(IdempotencyKey key, UUID token) {
         try {
-            keys.release(key, token);
+            execution.keys().release(key, token);
         } catch (RuntimeException e) {
             log.warn(
                     "An Idempotency-Key could not be released and stays claimed until its lease ends: {}",

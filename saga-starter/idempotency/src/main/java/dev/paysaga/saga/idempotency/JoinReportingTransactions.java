@@ -4,18 +4,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Tells {@link RequestEntities} about the transactions that join a request's. Spring reports these to subclasses only, not to
  * listeners or synchronizations.
  */
-final class JoinReportingTransactions extends JpaTransactionManager {
+final class JoinReportingTransactions extends JoinedTransactions.Jpa {
     private static final long serialVersionUID = 1;
 
     JoinReportingTransactions(JpaTransactionManager settings) {
-        ReflectionUtils.shallowCopyFieldState(settings, this);
-        setJpaPropertyMap(settings.getJpaPropertyMap()); // final, and therefore not copied
+        super(settings);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.paysaga.saga.jdbc.RoundTrip.RowsAreMissing;
 import dev.paysaga.saga.jdbc.SynchronousCommit;
 import java.sql.Array;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,10 +17,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -46,6 +49,12 @@ final class KeyStore {
             set leased_until = null, finished_at = clock_timestamp(), status = ?::smallint, headers = ?::text[], body = ?::bytea
             where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false))""";
 
+    /** It "finishes" one lease from now. Until then, a retry waits for the real response. Releases before 0.5.0 replay it at once. */
+    private static final String MARK = """
+            update idempotency_keys
+            set leased_until = null, finished_at = clock_timestamp() + ? * interval '1 millisecond', status = ?, headers = ?, body = ?
+            where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false))""";
+
     private final JdbcClient jdbc;
     private final JdbcOperations operations;
     private final long leaseMillis;
@@ -56,6 +65,16 @@ final class KeyStore {
         this.operations = operations;
         this.leaseMillis = lease.toMillis();
         this.retentionMillis = retention.toMillis();
+    }
+
+    /** The same keys in another data source. */
+    KeyStore on(DataSource source) {
+        var template = new JdbcTemplate(source);
+        return new KeyStore(
+                JdbcClient.create(template),
+                template,
+                Duration.ofMillis(leaseMillis),
+                Duration.ofMillis(retentionMillis));
     }
 
     /** Claims a key. Of any number of concurrent claims, one is granted. Must not run in a transaction. */
@@ -120,7 +139,8 @@ final class KeyStore {
                                    coalesce(finished_at, leased_until)
                                        < clock_timestamp() - :retention * interval '1 millisecond' as expired,
                                    status is null and leased_until < clock_timestamp() as abandoned,
-                                   status, headers, body
+                                   case when status < 500 or finished_at <= clock_timestamp() then status end as status,
+                                   headers, body
                             from idempotency_keys
                             where scope = :scope and key = :key
                         ), claimed as (
@@ -192,6 +212,49 @@ final class KeyStore {
                 key.value(),
                 token);
         trip.send();
+    }
+
+    /**
+     * Stores {@link StoredResponse#ALREADY_EXECUTED} in a transaction of the application.
+     *
+     * @return false if another request has taken over
+     */
+    boolean markExecuted(Connection transaction, IdempotencyKey key, UUID token) throws SQLException {
+        try (PreparedStatement update = transaction.prepareStatement(MARK)) {
+            update.setLong(1, leaseMillis);
+            update.setInt(2, StoredResponse.ALREADY_EXECUTED.status());
+            update.setObject(3, flat(StoredResponse.ALREADY_EXECUTED.headers()));
+            update.setBytes(4, StoredResponse.ALREADY_EXECUTED.body());
+            update.setString(5, key.scope());
+            update.setString(6, key.value());
+            update.setObject(7, token);
+            return update.executeUpdate() == 1;
+        }
+    }
+
+    /** It does not wait for the disk: if a crash of the server loses it, the mark remains. */
+    void replaceMark(IdempotencyKey key, UUID token, StoredResponse response) {
+        operations.update(
+                ASYNCHRONOUS_COMMIT + """
+                update idempotency_keys set finished_at = clock_timestamp(), status = ?, headers = ?::text[], body = ?
+                from asynchronous where scope = ? and key = ? and token = ?""",
+                response.status(),
+                flat(response.headers()),
+                response.body(),
+                key.scope(),
+                key.value(),
+                token);
+    }
+
+    boolean transactionHasWritten() {
+        return jdbc.sql("select pg_current_xact_id_if_assigned() is not null")
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** For the rest of the transaction. SERIALIZABLE ones that scanned all keys would conflict with each other. */
+    void avoidTableScans() {
+        operations.execute("set local enable_seqscan = off");
     }
 
     /**

@@ -210,7 +210,7 @@ final class RequestEntities implements TransactionSynchronization {
         TransactionSynchronizationManager.bindResource(factory, replacement);
     }
 
-    private static final class ActiveHolder extends EntityManagerHolder {
+    static final class ActiveHolder extends EntityManagerHolder {
         ActiveHolder(EntityManager entities) {
             super(entities);
             setTransactionActive(true);

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.idempotency;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -13,6 +14,13 @@ import java.util.Map;
 record StoredResponse(int status, Map<String, String> headers, byte[] body) {
     /** Among the headers, with the message of {@code sendError}: the application's error page renders this response. */
     static final String ERROR_PAGE = ":error";
+
+    /** Not 409 or another 4xx, which clients take for "rejected, and nothing was changed". */
+    static final StoredResponse ALREADY_EXECUTED = new StoredResponse(
+            500, Map.of("Content-Type", "application/problem+json"), """
+            {"type":"urn:paysaga:problem:already-executed","title":"Already executed","status":500,\
+            "detail":"This request has taken effect, wholly or in part, and its response is lost. Do not send it again with a new key before you have looked up its result."}\
+            """.getBytes(StandardCharsets.UTF_8));
 
     StoredResponse {
         headers = Map.copyOf(headers);

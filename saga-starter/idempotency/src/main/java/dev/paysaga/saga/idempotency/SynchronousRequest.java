@@ -42,6 +42,6 @@ final class SynchronousRequest extends BufferedRequest {
 
     private static IllegalStateException notAsync() {
         return new IllegalStateException("A POST with an Idempotency-Key cannot be handled asynchronously:"
-                + " its response is stored in the transaction of its effect");
+                + " the key protects only the request's own thread");
     }
 }

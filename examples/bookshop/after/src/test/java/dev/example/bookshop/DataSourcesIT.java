@@ -1,0 +1,113 @@
+package dev.example.bookshop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.example.bookshop.ExplicitSavesIT.OpenInView;
+import dev.paysaga.testkit.PgBouncer;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+
+/** The pools with which {@code saga.idempotency.transactions=application} works, and those that it refuses. */
+@Tag("full")
+final class DataSourcesIT {
+    @AutoClose
+    private final TestShop shop = new TestShop();
+
+    DataSourcesIT() {
+        shop.properties.put("saga.consumer.enabled", false);
+    }
+
+    @Test
+    void behind_pgbouncer_it_leaves_nothing_in_the_sessions() throws Exception {
+        try (var pooler = PgBouncer.start(shop.database)) {
+            shop.properties.put("spring.datasource.url", pooler.url() + "?prepareThreshold=0");
+            shop.properties.put("saga.relay.url", shop.database.url());
+
+            assertEachTakesEffectOnce(
+                    shop.start(TransactionStyles.class), "buy", "pause/after-auto-commit", "fee-then-crash");
+
+            // Flyway sets this one, and sets it back.
+            assertThat(pooler.sessionState(shop.context.getBean(DataSource.class)))
+                    .isSubsetOf("setting search_path");
+            shop.close();
+        }
+    }
+
+    @Test
+    void a_request_that_holds_the_only_connection_needs_no_second_one() throws Exception {
+        // The pool shrinks afterwards, because Flyway needs two connections.
+        OpenInView.FILTER.start(shop, EditingStyles.class, TransactionStyles.class);
+        var pool = shop.context.getBean(HikariDataSource.class);
+        pool.getHikariConfigMXBean().setMinimumIdle(0);
+        pool.getHikariConfigMXBean().setMaximumPoolSize(1);
+        pool.getHikariPoolMXBean().softEvictConnections();
+        Customer customer = shop.visitor().signIn("user");
+
+        // The second route's filter takes the connection even before the key is claimed.
+        for (String route : new String[] {"save", "filtered", "preview"}) {
+            var request = new Submission(shop, route, "New");
+            assertThat(request.sendWithKey(customer).get().statusCode()).isEqualTo(200);
+            assertThat(request.sendWithKey(customer).get().headers().firstValue("Idempotency-Replayed"))
+                    .as(route)
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void a_second_pool_stops_the_start_until_it_is_named_and_wrappers_do_not_count() throws Exception {
+        assertThatThrownBy(() -> shop.start(SeveralPools.class))
+                .rootCause()
+                .hasMessageContainingAll("[pool, reports]", "saga.idempotency.other-data-sources");
+        shop.properties.put("saga.idempotency.other-data-sources", "pool,dataSource");
+        assertThatThrownBy(() -> shop.start(SeveralPools.class))
+                .rootCause()
+                .hasMessageContaining("cannot see the commits");
+        shop.properties.put("saga.idempotency.other-data-sources", "reports");
+
+        assertEachTakesEffectOnce(shop.start(SeveralPools.class, TransactionStyles.class), "buy", "fee-then-crash");
+    }
+
+    private static void assertEachTakesEffectOnce(TestShop shop, String... routes) throws Exception {
+        Customer customer = shop.visitor().signIn("user");
+        for (String route : routes) {
+            var request = new Submission(shop, route, "");
+            int status = request.sendWithKey(customer).get().statusCode();
+
+            assertThat(request.sendWithKey(customer).get().statusCode())
+                    .as(route)
+                    .isEqualTo(status);
+            assertThat(request.row()).as(route).containsEntry("purchases", 1);
+        }
+    }
+
+    static class SeveralPools {
+        @Bean
+        HikariDataSource pool(DataSourceProperties properties) {
+            return properties
+                    .initializeDataSourceBuilder()
+                    .type(HikariDataSource.class)
+                    .build();
+        }
+
+        @Bean
+        @Primary
+        DataSource dataSource(HikariDataSource pool) {
+            return new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(pool));
+        }
+
+        @Bean
+        DataSource reports() {
+            return new DriverManagerDataSource("jdbc:h2:mem:");
+        }
+    }
+}

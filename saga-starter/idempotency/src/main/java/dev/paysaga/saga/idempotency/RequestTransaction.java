@@ -1,0 +1,139 @@
+package dev.paysaga.saga.idempotency;
+
+import dev.paysaga.saga.jdbc.RoundTrip.RowsAreMissing;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLState;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.DispatcherServlet;
+
+/**
+ * Runs the controller in one transaction that also stores its response, so that
+ * an effect never exists without its response. The response decides about both:
+ *
+ * <pre>
+ * response                                         effect        response     key
+ * below 400                                        committed     stored       kept
+ * below 400, but the transaction was rolled back   rolled back   500          released
+ * 4xx, decided and returned                        committed     stored       kept
+ * 4xx, decided and thrown                          rolled back   stored       kept
+ * 400, 401, 403, 405, 406, 413, 415, 429           rolled back   not stored   released
+ * a form with binding errors, nothing saved        rolled back   not stored   released
+ * a form with binding errors, something saved      committed     stored       kept
+ * 5xx, or an unhandled exception                   rolled back   not stored   released
+ * any, but another request has taken over          rolled back   409          of the other
+ * </pre>
+ */
+record RequestTransaction(
+        KeyStore keys,
+        PlatformTransactionManager transactions,
+        @Nullable ExplicitSaves explicitSaves) implements Execution {
+
+    static final boolean HAS_HIBERNATE = ClassUtils.isPresent(
+                    "org.hibernate.Session", RequestTransaction.class.getClassLoader())
+            && ClassUtils.isPresent(
+                    "org.springframework.orm.jpa.JpaTransactionManager", RequestTransaction.class.getClassLoader());
+
+    @Override
+    public Outcome run(
+            SynchronousRequest request, BufferedResponse buffered, FilterChain chain, IdempotencyKey key, UUID token)
+            throws ServletException, IOException {
+        TransactionStatus effect = transactions.getTransaction(JoinedTransactions.ofRequest());
+        try (var joined = new JoinedTransactions()) {
+            // In an outer transaction, such as a test's, JPA also saves every change without a key.
+            ExplicitSaves saves = effect.isNewTransaction() ? explicitSaves : null;
+            if (saves != null) {
+                saves.applyTo(request);
+            }
+            JpaWrites writes =
+                    HAS_HIBERNATE && saves == null && effect.isNewTransaction() ? JpaWrites.watch(transactions) : null;
+            ControllerOutcome.register(
+                    request, effect, buffered, saves == null, entity -> writes != null && writes.hasSaved(entity));
+            chain.doFilter(request, buffered);
+            boolean undone =
+                    effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;
+            if (!Execution.isDecided(buffered)
+                    || (ControllerOutcome.refusedForm(request)
+                            && (undone || !hasSaved(request, effect, joined, writes)))) {
+                transactions.rollback(effect);
+                return Outcome.NOT_STORED;
+            }
+            if (undone) {
+                transactions.rollback(effect);
+                return storeRefusal(buffered, key, token);
+            }
+            try {
+                if (joined.anyWasSerializable()) {
+                    keys.avoidTableScans();
+                }
+                keys.complete(key, token, buffered.stored());
+                transactions.commit(effect);
+                return Outcome.STORED;
+            } catch (RowsAreMissing overtaken) {
+                if (!effect.isCompleted()) {
+                    transactions.rollback(effect);
+                }
+                return Outcome.FENCED;
+            } catch (DataAccessException e) {
+                if (effect.isCompleted() || !followsCaughtSqlError(e)) {
+                    throw e;
+                }
+                transactions.rollback(effect);
+                return storeRefusal(buffered, key, token);
+            }
+        } catch (Throwable failure) {
+            if (!effect.isCompleted()) {
+                transactions.rollback(effect);
+            }
+            throw failure;
+        }
+    }
+
+    /** Whether a controller that has refused a form has stored something all the same, such as a draft. Drops the refused input. */
+    private boolean hasSaved(
+            SynchronousRequest request,
+            TransactionStatus effect,
+            JoinedTransactions joined,
+            @Nullable JpaWrites writes) {
+        if (!effect.isNewTransaction()
+                || (writes != null
+                        && !writes.dropUnsaved(ControllerOutcome.boundEntities(request), joined.anyWasReadWrite()))) {
+            return false;
+        }
+        try {
+            return keys.transactionHasWritten();
+        } catch (DataAccessException e) {
+            if (followsCaughtSqlError(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** PostgreSQL refuses every statement of a transaction after an error, even if the controller has caught it. */
+    private static boolean followsCaughtSqlError(DataAccessException e) {
+        return e.getCause() instanceof SQLException cause
+                && PSQLState.IN_FAILED_SQL_TRANSACTION.getState().equals(cause.getSQLState());
+    }
+
+    /** A refusal can be stored without an effect, a success cannot. */
+    private Outcome storeRefusal(BufferedResponse buffered, IdempotencyKey key, UUID token) {
+        if (buffered.getStatus() < 400) {
+            throw new IllegalStateException(
+                    "The response had the status " + buffered.getStatus() + ", but its transaction was rolled back");
+        }
+        try {
+            keys.complete(key, token, buffered.stored());
+            return Outcome.STORED;
+        } catch (RowsAreMissing overtaken) {
+            return Outcome.FENCED;
+        }
+    }
+}
