@@ -18,10 +18,13 @@ require_docker() {
 
 # What would otherwise fail only during the build, or after it.
 require_builder() {
-    local version cpu
+    local version cpu free
     read -r _ version _ < <(docker buildx version 2> /dev/null) || fail "Docker's Buildx plugin is not installed. $DOCKER_HELP"
     ! at_least "$(docker compose version --short)" 2.40 || at_least "$version" 0.17 ||
         fail "Docker Buildx is $version, and this Docker Compose needs 0.17 or newer. $DOCKER_HELP"
+    # A build that filled the disk would stop the running shop.
+    free=$(df --block-size=1M --output=avail "$(docker info --format '{{.DockerRootDir}}')" 2> /dev/null | tail -n 1) || free=
+    [ "${free:-3072}" -ge 3072 ] || fail "Docker's disk has only $((free)) MiB free, and a build needs 3 GiB. See: docker system df"
     cpu=$(lscpu 2> /dev/null) || return 0
     [[ $cpu != *x86_64* || $cpu = *avx2* ]] || fail "This CPU lacks AVX2, which the schema registry needs." \
         "For a virtual machine, choose the CPU type 'host' or 'x86-64-v3'."

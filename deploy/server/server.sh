@@ -136,13 +136,12 @@ export_local_ca() {
 # start_only [NAME...]
 start_only() { compose up --detach --wait --wait-timeout 900 --no-build "$@" >&2 < /dev/null; }
 
-# Caddy refuses all requests while this file exists: see upgrade.sh.
-open_shop() { compose exec -T caddy rm -f /tmp/closed > /dev/null 2>&1 < /dev/null || true; }
+# Caddy refuses all requests while it has this file: see upgrade.sh. It is in a volume, so that a reboot does not open the shop.
+CLOSED=/certificates/closed
 
-finish_start() {
-    open_shop
-    export_local_ca
-    remember_start
+open_shop() {
+    compose exec -T caddy rm -f $CLOSED > /dev/null 2>&1 < /dev/null ||
+        fail "Caddy is not running. See ./paysaga logs caddy, then run: ./paysaga up"
 }
 
 start() {
@@ -152,10 +151,12 @@ start() {
     if ! start_only --remove-orphans; then
         # Compose gives up at the first failure, whatever it has yet to start.
         compose up --detach --no-build --no-deps caddy backup > /dev/null 2>&1 < /dev/null || true
-        open_shop
+        (open_shop) 2> /dev/null || true
         fail "Not all containers have started. See ./paysaga status and ./paysaga logs NAME, then repeat this command."
     fi
-    finish_start
+    open_shop
+    export_local_ca
+    remember_start
 }
 
 # One line per container: service, state, status and ports, separated by tabs.
@@ -231,6 +232,7 @@ status() {
         printf '%-16s %s\n' "$service" "${text:-Stopped}"
         [[ $condition = running && ! $text =~ unhealthy|starting ]] || code=1
     done
+    [ ! -e "$state/upgrading" ] || fail "An upgrade has closed the shop. If it is no longer running, go back with: ./paysaga up"
     return $code
 }
 

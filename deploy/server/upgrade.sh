@@ -15,8 +15,10 @@ keep_copy() {
     sed -i -E 's#- \./(deploy|local-stack)/#- ${PAYSAGA_FILES}/deploy/#' "$copy"/{docker-compose,deploy/server/docker-compose.server}.yml
     cp -p "$settings" "$copy/"
     own -R "$copy"
-    rm -rf "$last_start"
+    rm -rf "$last_start.old"
+    [ ! -e "$last_start" ] || mv "$last_start" "$last_start.old"
     mv "$copy" "$last_start"
+    rm -rf "$last_start.old"
 }
 
 remember_start() {
@@ -31,6 +33,7 @@ remember_start() {
         cp -R "$home/docker-compose.yml" "$home/deploy" "$last_start.new/"
         keep_copy
     fi
+    docker image ls --format '{{.Repository}}:{{.Tag}}' "$project/previous" | xargs -r docker image rm > /dev/null 2>&1 || true
 }
 
 # Takes the files of 0.4.0 from git's history. Without that, the checkout's files start its images, too.
@@ -78,7 +81,7 @@ replace_services() { compose up --detach --no-build --no-deps --force-recreate "
 replace_containers() {
     compose stop backup >&2 < /dev/null &&
         start_only caddy &&
-        compose exec -T caddy touch /tmp/closed < /dev/null &&
+        compose exec -T caddy touch $CLOSED < /dev/null &&
         start_only {order,inventory,account,notification,console}-db kafka registry &&
         replace_services inventory notification order console &&
         replace_services account &&
@@ -104,7 +107,7 @@ cause_in_log() {
 report_failure() {
     local log=$state/failed-upgrade.log
     (umask 077 && compose logs --no-color --tail 2000 2>&1 < /dev/null | sed 's/\x1b\[2K//' > "$log") || true
-    own "$log"
+    own "$log" || true
     if [ -n "$culprit" ]; then
         say "" "The upgrade failed: $culprit did not become ready. From its log:"
         docker logs --tail 2000 "$(compose ps --all --quiet "$culprit" < /dev/null)" 2>&1 | cause_in_log >&2 || true
@@ -114,23 +117,23 @@ report_failure() {
     say "The logs of all containers are in $log."
 }
 
-# It touches no data. A release runs with the migrations of a later one.
+# It touches no data: a release runs with the migrations of a later one. The disk may be full, and the terminal gone.
 go_back() {
-    local image kept
-    trap '' HUP INT TERM
-    say "Starting the previous release again."
-    compose stop order inventory account notification console >&2 < /dev/null || true
+    local image kept output
+    trap '' HUP INT TERM PIPE
+    say "Starting the previous release again. This takes a few minutes."
+    compose stop order inventory account notification console > /dev/null 2>&1 < /dev/null || true
     while read -r image kept; do
-        docker tag "$kept" "$image" || true
+        docker tag "$kept" "$image" 2> /dev/null || true
     done < <(previous_images)
-    if ! cmp -s "$settings" "$last_start/server.env"; then
-        cp -p "$settings" "$settings.failed"
-        cp -p "$last_start/server.env" "$settings"
+    if ! cmp -s "$settings" "$last_start/server.env" && cp -p "$last_start/server.env" "$settings.new" && cp -p "$settings" "$settings.failed"; then
+        mv "$settings.new" "$settings"
         say "Your changes to server.env are undone. The changed file is $settings.failed."
     fi
-    touch "$state/went-back"
-    rm "$state/upgrading"
-    start
+    mv "$state/upgrading" "$state/went-back"
+    output=$(start 2>&1) && return
+    say "$(tail -n 5 <<< "$output")"
+    fail "The previous release has not started either. When you have repaired the cause, run: ./paysaga up"
 }
 
 give_up() {
@@ -148,12 +151,14 @@ upgrade() {
     cli backup >&2 < /dev/null || fail "The backup failed, so nothing was upgraded. If Paysaga is stopped, start it with: ./paysaga up"
     [ -e "$last_start" ] || remember_release_0_4_0
     while read -r image kept; do
-        docker tag "$image" "$kept" 2> /dev/null || true
+        # After a failed build, the first tag may have moved already.
+        [ -n "$(docker image ls --quiet "$kept")" ] || docker tag "$image" "$kept" 2> /dev/null || true
     done < <(previous_images)
     build_images
 
     say "Starting the new release. The shop is closed meanwhile."
     touch "$state/upgrading"
+    trap '' PIPE
     trap give_up INT TERM
     # The terminal is gone.
     trap 'exec > /dev/null 2>&1; give_up' HUP
@@ -162,9 +167,9 @@ upgrade() {
         give_up
     fi
     trap '' HUP INT TERM
+    remember_start
     rm "$state/upgrading"
-    finish_start
-    docker image ls --format '{{.Repository}}:{{.Tag}}' "$project/previous" | xargs -r docker image rm > /dev/null || true
+    open_shop
     docker image prune --force --filter "label=com.docker.compose.project=$project" > /dev/null || true
     say "Upgraded. Check the installation with: ./paysaga doctor"
 }

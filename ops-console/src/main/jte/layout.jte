@@ -35,7 +35,7 @@
 </nav>
 <form class="find" method="post" action="${frame.root()}/find" role="search">
 @template.part.formFields(frame = frame)
-<input id="find" name="q" type="search" aria-label="Search for an order, event or work order" placeholder="Order number, reference, e-mail or id" autocomplete="off" spellcheck="false">
+<input id="find" name="q" type="search" aria-label="Search for an order, event or work order" placeholder="Order, reference, e-mail or id" autocomplete="off" spellcheck="false">
 <button class="quiet">Search</button>
 </form>
 <form class="person" method="post" action="${frame.root()}/sign-out">

@@ -33,6 +33,8 @@
 <p><label for="token">Access token with the scope <code>ops</code>, or <code>ops:read</code> for read-only access</label>
 <textarea id="token" name="token" rows="5" required spellcheck="false" autocomplete="off" autocapitalize="off"></textarea></p>
 <p><button>Sign in</button></p>
+@if(page.passkeyUrl() == null || page.passkeyUrl().startsWith("http:"))
 <p class="more">On a local stack, <code>./paysaga console</code> prints a link that signs you in.</p>
+@endif
 </form>
 `)

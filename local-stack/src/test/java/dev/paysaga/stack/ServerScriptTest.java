@@ -40,6 +40,7 @@ class ServerScriptTest {
                 "volume ls"*) echo "${VOLUMES:-}" ;;
                 *PG_VERSION) [ -n "${EMPTY:-}" ] ;;
                 *"config --images") echo "paysaga-server/order:${PAYSAGA_IMAGE_TAG:-installed}"; echo caddy:2.11 ;;
+                *"config --services") echo order ;;
                 *" cli keys"*) echo the-key ;;
             esac
             """;
@@ -53,6 +54,7 @@ class ServerScriptTest {
     void simulateDocker() throws IOException {
         simulate("docker", DOCKER);
         simulate("uname", "#!/bin/sh\necho ${SYSTEM:-Linux}");
+        simulate("df", "#!/bin/sh\necho Avail; echo \" ${FREE:-9000}\"");
         simulate("lscpu", "#!/bin/sh\necho ${CPU:-x86_64 sse4_2 avx2}");
         environment.put("PATH", folder.resolve("bin") + ":/usr/bin:/bin");
         environment.put("CALLS", folder.resolve("calls").toString());
@@ -91,6 +93,7 @@ class ServerScriptTest {
             --domain a.example                                  | FAILS=buildx      | Buildx plugin is not installed
             --domain a.example                                  | COMPOSE=v5.0.1    | needs 0.17 or newer
             --domain a.example                                  | CPU=x86_64 avx    | lacks AVX2
+            --domain a.example                                  | FREE=3000         | a build needs 3 GiB
             --domain a.example                                  | MEMORY=2000000000 | needs 4 GB
             --domain a.example                                  | VOLUMES=order-db  | already has volumes
             """)
@@ -141,10 +144,10 @@ class ServerScriptTest {
                         "pull --quiet caddy:2.11",
                         " build\n",
                         "tag paysaga-server/order:next",
-                        "touch /tmp/closed",
+                        "touch /certificates/closed",
                         "--force-recreate inventory",
                         "--force-recreate account",
-                        "rm -f /tmp/closed");
+                        "rm -f /certificates/closed");
         environment.put("FAILS", " cli backup ");
         assertThat(run("upgrade").calls).contains(" cli backup").doesNotContain(" build\n", " up ");
         environment.put("FAILS", " build ");
@@ -170,10 +173,10 @@ class ServerScriptTest {
         assertRefused(upgrade, message);
         assertThat(upgrade.code).isOne();
         String previous = state("last-start/docker-compose.yml").toString();
-        assertThat(upgrade.calls.substring(upgrade.calls.indexOf("touch /tmp/closed")))
+        assertThat(upgrade.calls.substring(upgrade.calls.indexOf("touch /certificates/closed")))
                 .containsSubsequence(
-                        " stop order ", "tag paysaga-server/previous:", previous, " up ", "rm -f /tmp/closed")
-                .containsOnlyOnce("rm -f /tmp/closed")
+                        " stop order ", "tag paysaga-server/previous:", previous, " up ", "rm -f /certificates/closed")
+                .containsOnlyOnce("rm -f /certificates/closed")
                 .doesNotContain("cli restore", "volume rm");
         assertThat(upgrade.calls.contains("--force-recreate account")).isEqualTo(where.equals("account"));
         assertThat(state("server.env")).hasContent("PAYSAGA_DOMAIN=a.example");
@@ -186,12 +189,29 @@ class ServerScriptTest {
     }
 
     @Test
+    void an_upgrade_goes_back_although_its_output_has_no_reader() throws Exception {
+        installed();
+        environment.put("CRASHES", "account");
+        Path paysaga = Path.of("../paysaga").toAbsolutePath();
+        var pipe =
+                new ProcessBuilder("bash", "-c", "\"$0\" upgrade 2>&1 | sed '/shop is closed/q'", paysaga.toString());
+        pipe.environment().putAll(environment);
+
+        pipe.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+
+        assertThat(state("went-back")).exists();
+        assertThat(folder.resolve("calls")).content().contains("rm -f /certificates/closed");
+    }
+
+    @Test
     void up_goes_back_after_an_upgrade_was_killed() throws Exception {
         installed();
         run("up");
         Files.createFile(state("upgrading"));
+        assertRefused(run("status"), "An upgrade has closed the shop");
 
-        assertThat(run("up").calls).containsSubsequence("tag paysaga-server/previous:", " up ", "rm -f /tmp/closed");
+        assertThat(run("up").calls)
+                .containsSubsequence("tag paysaga-server/previous:", " up ", "rm -f /certificates/closed");
         assertThat(run("up").calls).doesNotContain("tag ");
     }
 

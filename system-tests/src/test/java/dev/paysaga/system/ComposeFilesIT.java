@@ -169,7 +169,7 @@ final class ComposeFilesIT {
     }
 
     @Test
-    void caddy_responds_without_the_services_and_refuses_requests_during_an_upgrade() {
+    void caddy_responds_without_the_services_and_refuses_requests_during_an_upgrade() throws IOException {
         String port = docker.variable("PAYSAGA_SHOP_PORT");
         String url = "https://pay.localhost:" + port;
         docker.with("PAYSAGA_DOMAIN", "pay.localhost")
@@ -184,9 +184,20 @@ final class ComposeFilesIT {
             succeeds("--file", server, "up", "--wait", "caddy");
             assertThat(Await.holds(HEALTH_CHECKS, () -> get(url + "/status").equals("Service Unavailable 503")))
                     .isTrue();
-            assertThat(get(url + "/v1/orders")).isEqualTo(" 502");
+            assertThat(get(url + "/v1/orders"))
+                    .contains("problem:unavailable", "\"status\":502")
+                    .endsWith("} 502");
+            assertThat(get(url + "/orders"))
+                    .startsWith("The console is not responding")
+                    .endsWith(" 502");
+            Path large = Files.write(clone.resolve("large"), new byte[400_000]);
+            assertThat(get(url + "/v1/orders", "--data-binary", "@" + large))
+                    .contains("payload-too-large")
+                    .endsWith("} 413");
 
-            succeeds("--file", server, "exec", "-T", "caddy", "touch", "/tmp/closed");
+            succeeds("--file", server, "exec", "-T", "caddy", "touch", "/certificates/closed");
+            succeeds("--file", server, "restart", "--no-deps", "caddy");
+            succeeds("--file", server, "up", "--wait", "--no-deps", "caddy");
 
             assertThat(get(url + "/status")).isEqualTo("Service Unavailable 503");
             assertThat(get(url + "/v1/orders")).contains("urn:paysaga:problem:").endsWith("} 503");
@@ -199,9 +210,11 @@ final class ComposeFilesIT {
     }
 
     /** The body and the status. The certificate is from Caddy's own authority. */
-    private String get(String url) {
-        return docker.program("curl", "--silent", "--insecure", "--noproxy", "*", "--write-out", " %{http_code}", url)
-                .output();
+    private String get(String url, String... options) {
+        var arguments = new ArrayList<>(
+                List.of("--silent", "--insecure", "--noproxy", "*", "--write-out", " %{http_code}", url));
+        arguments.addAll(List.of(options));
+        return docker.program("curl", arguments.toArray(String[]::new)).output();
     }
 
     @Test

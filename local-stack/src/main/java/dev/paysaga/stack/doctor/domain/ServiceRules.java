@@ -63,9 +63,9 @@ public final class ServiceRules {
             String merchant = account.path("merchantId").asText() + ": ";
             String id = account.path("providerAccountId").asText();
             String secrets = "POST /v1/provider-accounts/" + id + "/secrets.";
-            String endpoint = "a webhook endpoint at "
-                    + account.path(account.hasNonNull("callbackUrl") ? "callbackUrl" : "callbackPath")
-                            .asText();
+            String url = account.path(account.hasNonNull("callbackUrl") ? "callbackUrl" : "callbackPath")
+                    .asText();
+            String endpoint = "a webhook endpoint at " + url;
             Instant lastHeard =
                     Instant.parse(account.path(account.hasNonNull("lastCallbackAt") ? "lastCallbackAt" : "createdAt")
                             .asText());
@@ -83,7 +83,7 @@ public final class ServiceRules {
             } else if (lastHeard.isBefore(domainChanged)) {
                 found.add(warning(merchant
                         + "No callback has arrived since the domain changed. In the provider's dashboard,"
-                        + " change the URL, so that it has " + endpoint + ". The next callback ends this warning."));
+                        + " set the webhook endpoint's URL to " + url + ". The next callback ends this warning."));
             } else if (paid.contains(id)) {
                 found.add(warning(
                         merchant + "Payments were made, but no callback has arrived since. Check that the provider has "
