@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.example.bookshop.ExplicitSavesIT.OpenInView;
 import dev.example.bookshop.Submission.Result;
+import dev.paysaga.testkit.PostgresServer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,7 @@ final class ApplicationTransactionsIT {
     @BeforeParameterizedClassInvocation
     static void start(OpenInView openInView) throws Exception {
         shop = openInView.start(new TestShop(), EditingStyles.class, TransactionStyles.class);
+        PostgresServer.shared().administer("grant " + TransactionStyles.TENANT + " to " + shop.database.username());
         customer = shop.visitor().signIn("user");
     }
 
@@ -45,6 +47,11 @@ final class ApplicationTransactionsIT {
             # route,                   title, status, purchases, copies, body or title
             isolation,                 New,   200,    1,         1,      serializable
             isolation-after-query,     New,   200,    1,         1,      serializable
+            inner-isolation,           New,   200,    1,         1,      read committed
+            tenant,                    New,   200,    1,         1,      Untitled
+            read-only-with-id,         New,   200,    0,         1,      Untitled
+            rollback-as-sql,           New,   200,    0,         1,      Untitled
+            outdated-plan,             New,   200,    0,         1,      Untitled
             wrong-pin,                 New,   403,    1,         1,      wrong PIN
             decline,                   New,   402,    1,         1,      Untitled
             import,                    New,   200,    2,         1,      Untitled

@@ -30,6 +30,9 @@ final class InterruptedRequestsIT {
             new Kill("after-auto-commit", 1, true),
             new Kill("after-procedure", 1, true),
             new Kill("after-implicit-commit", 1, true),
+            new Kill("after-begin-as-sql", 1, true),
+            new Kill("after-commit-as-sql", 1, true),
+            new Kill("after-updatable-row", 1, true),
             new Kill("after-reading", 1, false));
 
     private static final TestShop SHOP = new TestShop();

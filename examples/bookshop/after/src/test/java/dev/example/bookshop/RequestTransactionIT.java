@@ -46,6 +46,7 @@ final class RequestTransactionIT {
             # route,                   title, status, purchases, stored title, body
             isolation,                 New,   200,    1,         Untitled,     serializable
             isolation-after-query,     New,   500,    0,         Untitled,     ''
+            inner-isolation,           New,   200,    1,         Untitled,     read committed
             draft,                     New,   200,    1,         Untitled,     is only a draft
             draft-without-transaction, '',    200,    1,         Untitled,     is only a draft
             form-as-draft,             New,   200,    0,         New,          is only a draft

@@ -3,6 +3,8 @@ package dev.example.bookshop;
 import jakarta.persistence.EntityManager;
 import jakarta.validation.Valid;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -10,7 +12,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
-import javax.sql.DataSource;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataAccessException;
@@ -37,6 +38,8 @@ class TransactionStyles {
 
     /** A request that reaches {@link #pause} waits while a test holds this advisory lock. */
     static final int PAUSE = 1;
+
+    static final String TENANT = "pg_read_all_settings";
 
     private final Books books;
     private final JdbcTemplate jdbc;
@@ -111,6 +114,51 @@ class TransactionStyles {
             return serializable.execute(status -> isolation(isbn));
         }
 
+        @PostMapping("/inner-isolation")
+        @Transactional
+        String innerIsolation(@PathVariable String isbn) {
+            books.findById(isbn);
+            return serializable.execute(status -> isolation(isbn));
+        }
+
+        /** The role can reach no table, and the schema has none. */
+        @PostMapping("/tenant")
+        @Transactional
+        void tenant(@PathVariable String isbn) {
+            insert(isbn);
+            jdbc.execute("set local search_path = pg_catalog; set local role " + TENANT);
+        }
+
+        @PostMapping("/read-only-with-id")
+        @Transactional(readOnly = true)
+        void readOnlyWithId() {
+            jdbc.execute("select pg_current_xact_id()");
+        }
+
+        @PostMapping("/rollback-as-sql")
+        void rollbackAsSql(@PathVariable String isbn) throws SQLException {
+            execute(true, "begin", insertion(isbn), "rollback");
+        }
+
+        /** The driver prepares a statement on the server at its fifth use. */
+        @PostMapping("/outdated-plan")
+        void outdatedPlan(@PathVariable String isbn) throws SQLException {
+            String view = "\"" + UUID.fromString(isbn) + "\"";
+            inAnotherThread(() -> jdbc.execute("create or replace view " + view + " as select 1 as a"));
+            try (Connection connection = jdbc.getDataSource().getConnection();
+                    PreparedStatement query = connection.prepareStatement("select * from " + view)) {
+                for (int use = 0; use < 6; use++) {
+                    query.execute();
+                }
+                inAnotherThread(() -> jdbc.execute("create or replace view " + view + " as select 1 as a, 2 as b"));
+                query.execute();
+            }
+        }
+
+        private static void inAnotherThread(Runnable work) {
+            CompletableFuture.runAsync(work).join();
+        }
+
         /** Two requests both find no earlier payout. */
         @PostMapping("/pay-out")
         @Transactional(isolation = Isolation.SERIALIZABLE)
@@ -165,7 +213,7 @@ class TransactionStyles {
         @PostMapping("/confirm-in-thread")
         void confirmInThread(@PathVariable String isbn) {
             transaction.executeWithoutResult(status -> buy(isbn, 1));
-            CompletableFuture.runAsync(() -> confirm(isbn)).join();
+            inAnotherThread(() -> confirm(isbn));
         }
 
         private void confirm(String isbn) {
@@ -245,10 +293,11 @@ class TransactionStyles {
                         pause();
                     });
                 case "after-auto-commit" -> insert(isbn);
-                case "after-procedure" ->
-                    jdbc.execute("do $$ begin insert into purchase values (gen_random_uuid(), '%s', 1); commit; end $$"
-                            .formatted(UUID.fromString(isbn)));
-                case "after-implicit-commit" -> commitByTurningAutoCommitOn(jdbc.getDataSource(), isbn);
+                case "after-procedure" -> execute(true, "do $$ begin " + insertion(isbn) + "; commit; end $$");
+                case "after-implicit-commit" -> commitByTurningAutoCommitOn(isbn);
+                case "after-begin-as-sql" -> execute(true, "begin", insertion(isbn), "commit");
+                case "after-commit-as-sql" -> execute(false, insertion(isbn), "commit");
+                case "after-updatable-row" -> insertRow(isbn);
                 case "after-reading" -> {
                     transaction.executeWithoutResult(status -> books.findById(isbn));
                     pause();
@@ -259,13 +308,39 @@ class TransactionStyles {
             pause();
         }
 
-        private static void commitByTurningAutoCommitOn(DataSource pool, String isbn) throws SQLException {
-            try (Connection connection = pool.getConnection();
+        private static String insertion(String isbn) {
+            return "insert into purchase values (gen_random_uuid(), '%s', 1)".formatted(UUID.fromString(isbn));
+        }
+
+        private void execute(boolean autoCommit, String... statements) throws SQLException {
+            try (Connection connection = jdbc.getDataSource().getConnection();
+                    Statement sql = connection.createStatement()) {
+                connection.setAutoCommit(autoCommit);
+                for (String statement : statements) {
+                    sql.execute(statement);
+                }
+            }
+        }
+
+        private void commitByTurningAutoCommitOn(String isbn) throws SQLException {
+            try (Connection connection = jdbc.getDataSource().getConnection();
                     Statement sql = connection.createStatement()) {
                 connection.setAutoCommit(false);
-                sql.execute(
-                        "insert into purchase values (gen_random_uuid(), '%s', 1)".formatted(UUID.fromString(isbn)));
-                connection.setAutoCommit(true);
+                sql.execute(insertion(isbn));
+                connection.getMetaData().getConnection().setAutoCommit(true);
+            }
+        }
+
+        private void insertRow(String isbn) throws SQLException {
+            try (Connection connection = jdbc.getDataSource().getConnection();
+                    Statement sql =
+                            connection.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE);
+                    ResultSet rows = sql.executeQuery("select id, isbn, copies from purchase where false")) {
+                rows.moveToInsertRow();
+                rows.updateObject("id", UUID.randomUUID());
+                rows.updateString("isbn", isbn);
+                rows.updateInt("copies", 1);
+                rows.insertRow();
             }
         }
     }

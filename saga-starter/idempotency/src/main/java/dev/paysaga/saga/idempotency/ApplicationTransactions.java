@@ -32,7 +32,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * nothing     not decided, a form with errors, 5xx, or none          runs
  * </pre>
  */
-record ApplicationTransactions(KeyStore store, PlatformTransactionManager transactions) implements Execution {
+record ApplicationTransactions(KeyStore store, KeyStore.Access access, PlatformTransactionManager transactions)
+        implements Execution {
 
     private static final Logger log = LoggerFactory.getLogger(ApplicationTransactions.class);
 
@@ -47,7 +48,7 @@ record ApplicationTransactions(KeyStore store, PlatformTransactionManager transa
     public Outcome run(
             SynchronousRequest request, BufferedResponse response, FilterChain chain, IdempotencyKey key, UUID token)
             throws ServletException, IOException {
-        var commit = new FirstCommit(transaction -> store.markExecuted(transaction, key, token));
+        var commit = new FirstCommit(transaction -> store.markExecuted(transaction, access, key, token));
         try (commit) {
             chain.doFilter(request, response);
         } catch (ServletException | IOException | RuntimeException e) {

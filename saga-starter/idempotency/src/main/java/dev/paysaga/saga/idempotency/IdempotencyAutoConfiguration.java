@@ -101,7 +101,7 @@ public class IdempotencyAutoConfiguration {
             ObjectProvider<ExplicitSaves> explicitSaves) {
         if (beans.getBean("sagaTransactionWatch") instanceof WatchedDataSources sources) {
             sources.requireOne(beans, transactions, database.jdbc());
-            return new ApplicationTransactions(keys, transactions);
+            return new ApplicationTransactions(keys, keys.access(), transactions);
         }
         if (!(transactions instanceof JoinedTransactions.Reporting)) {
             LoggerFactory.getLogger(getClass())

@@ -2,8 +2,10 @@ package dev.paysaga.saga.idempotency;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -29,6 +31,9 @@ final class JoinedTransactions implements AutoCloseable {
     /** By the binary logarithm of JDBC's constants. */
     private static final List<String> LEVELS =
             List.of("read uncommitted", "read committed", "repeatable read", "serializable");
+
+    /** The application's latest transaction that would have been a new one. */
+    private @Nullable DefaultTransactionStatus outermost;
 
     private boolean readWrite;
     private boolean serializable;
@@ -68,25 +73,36 @@ final class JoinedTransactions implements AutoCloseable {
             return;
         }
         joined.readWrite |= !definition.isReadOnly();
-        if (definition.getIsolationLevel() > TransactionDefinition.ISOLATION_READ_COMMITTED) {
-            raiseIsolation(new JdbcTemplate(source), definition);
+        boolean inner = joined.outermost != null && !joined.outermost.isCompleted();
+        if (!inner) {
+            joined.outermost = status;
+        }
+        int wanted = Integer.numberOfTrailingZeros(definition.getIsolationLevel());
+        if (definition.getIsolationLevel() <= TransactionDefinition.ISOLATION_READ_COMMITTED
+                || LEVELS.indexOf(new JdbcTemplate(source).queryForObject("show transaction_isolation", String.class))
+                        >= wanted) {
+            return;
+        }
+        String request = Objects.requireNonNullElse(definition.getName(), "A transaction") + " asks for "
+                + LEVELS.get(wanted).toUpperCase(Locale.ROOT);
+        if (inner) {
+            LoggerFactory.getLogger(JoinedTransactions.class)
+                    .warn(
+                            "{} inside a transaction with a weaker level. Spring ignores that, with or without a key",
+                            request);
+        } else {
+            raiseIsolation(source, LEVELS.get(wanted), request);
             joined.serializable |= definition.getIsolationLevel() == TransactionDefinition.ISOLATION_SERIALIZABLE;
         }
     }
 
     /** PostgreSQL allows this until the transaction's first query. */
-    private static void raiseIsolation(JdbcTemplate jdbc, TransactionDefinition definition) {
-        int wanted = Integer.numberOfTrailingZeros(definition.getIsolationLevel());
-        if (LEVELS.indexOf(jdbc.queryForObject("show transaction_isolation", String.class)) >= wanted) {
-            return;
-        }
+    private static void raiseIsolation(DataSource source, String level, String request) {
         try {
-            jdbc.execute("set transaction isolation level " + LEVELS.get(wanted));
+            new JdbcTemplate(source).execute("set transaction isolation level " + level);
         } catch (DataAccessException e) {
             throw new IllegalTransactionStateException(
-                    "A request with an Idempotency-Key was rolled back: "
-                            + (definition.getName() == null ? "a transaction" : definition.getName()) + " asks for "
-                            + LEVELS.get(wanted).toUpperCase(Locale.ROOT) + " after the request's first query."
+                    request + " after the first query of a request with an Idempotency-Key, which was rolled back."
                             + " Set saga.idempotency.transactions=application",
                     e);
         }

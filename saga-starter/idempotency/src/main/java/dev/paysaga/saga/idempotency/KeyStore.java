@@ -49,11 +49,20 @@ final class KeyStore {
             set leased_until = null, finished_at = clock_timestamp(), status = ?::smallint, headers = ?::text[], body = ?::bytea
             where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false))""";
 
-    /** It "finishes" one lease from now. Until then, a retry waits for the real response. Releases before 0.5.0 replay it at once. */
+    /**
+     * It "finishes" one lease from now. Until then, a retry waits for the real response; releases before 0.5.0 replay the mark at once.
+     * The transaction may have switched to a tenant's role or schema, which its deferred triggers still need. A scan of the table would
+     * make SERIALIZABLE transactions conflict.
+     */
     private static final String MARK = """
+            select set_config('saga.own_role', current_setting('role'), true),
+                   set_config('saga.own_path', current_setting('search_path'), true);
+            select set_config('role', ?, true), set_config('search_path', ?, true), set_config('enable_seqscan', 'off', true);
             update idempotency_keys
             set leased_until = null, finished_at = clock_timestamp() + ? * interval '1 millisecond', status = ?, headers = ?, body = ?
-            where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false))""";
+            where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false));
+            select set_config('role', current_setting('saga.own_role'), true),
+                   set_config('search_path', current_setting('saga.own_path'), true)""";
 
     private final JdbcClient jdbc;
     private final JdbcOperations operations;
@@ -219,17 +228,32 @@ final class KeyStore {
      *
      * @return false if another request has taken over
      */
-    boolean markExecuted(Connection transaction, IdempotencyKey key, UUID token) throws SQLException {
-        try (PreparedStatement update = transaction.prepareStatement(MARK)) {
-            update.setLong(1, leaseMillis);
-            update.setInt(2, StoredResponse.ALREADY_EXECUTED.status());
-            update.setObject(3, flat(StoredResponse.ALREADY_EXECUTED.headers()));
-            update.setBytes(4, StoredResponse.ALREADY_EXECUTED.body());
-            update.setString(5, key.scope());
-            update.setString(6, key.value());
-            update.setObject(7, token);
-            return update.executeUpdate() == 1;
+    boolean markExecuted(Connection transaction, Access access, IdempotencyKey key, UUID token) throws SQLException {
+        try (PreparedStatement mark = transaction.prepareStatement(MARK)) {
+            mark.setString(1, access.role());
+            mark.setString(2, access.searchPath());
+            mark.setLong(3, leaseMillis);
+            mark.setInt(4, StoredResponse.ALREADY_EXECUTED.status());
+            mark.setObject(5, flat(StoredResponse.ALREADY_EXECUTED.headers()));
+            mark.setBytes(6, StoredResponse.ALREADY_EXECUTED.body());
+            mark.setString(7, key.scope());
+            mark.setString(8, key.value());
+            mark.setObject(9, token);
+            boolean isQuery = mark.execute();
+            while (isQuery) {
+                isQuery = mark.getMoreResults();
+            }
+            return mark.getUpdateCount() == 1;
         }
+    }
+
+    /** The settings with which a session reaches the keys. */
+    record Access(String role, String searchPath) {}
+
+    Access access() {
+        return jdbc.sql("select current_setting('role'), current_setting('search_path')")
+                .query((row, number) -> new Access(row.getString(1), row.getString(2)))
+                .single();
     }
 
     /** It does not wait for the disk: if a crash of the server loses it, the mark remains. */

@@ -19,7 +19,7 @@ record StoredResponse(int status, Map<String, String> headers, byte[] body) {
     static final StoredResponse ALREADY_EXECUTED = new StoredResponse(
             500, Map.of("Content-Type", "application/problem+json"), """
             {"type":"urn:paysaga:problem:already-executed","title":"Already executed","status":500,\
-            "detail":"This request has taken effect, wholly or in part, and its response is lost. Do not send it again with a new key before you have looked up its result."}\
+            "detail":"This request may have taken effect, wholly or in part, and its response is lost. Do not send it again with a new key before you have looked up its result."}\
             """.getBytes(StandardCharsets.UTF_8));
 
     StoredResponse {
