@@ -72,5 +72,5 @@ restore() {
     { start_only "${services[@]}" && cli restore --step catch_up < /dev/null; } ||
         fail "The data is restored, but not all services have started. See ./paysaga status, then run ./paysaga restore again."
     start
-    say "Paysaga is running at $(public_url). Sign in, and work through the work orders: see docs/backup.md."
+    say "Paysaga is running at $(public_url). Sign in, and work through the work orders: see docs/restore.md."
 }
