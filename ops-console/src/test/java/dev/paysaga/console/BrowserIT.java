@@ -128,7 +128,10 @@ class BrowserIT extends PagesInBrowser {
         body().sendKeys("/");
         browser.driver().switchTo().activeElement().sendKeys("K-1000", Keys.ENTER);
 
-        assertThat(await("#standing").getText()).startsWith("account has not handled StockReserved yet");
+        await("#standing");
+        // In one step, because the page replaces this element when it refreshes.
+        assertThat((String) browser.driver().executeScript("return document.querySelector('#standing').innerText"))
+                .startsWith("account has not handled StockReserved yet");
         assertThat(browser.driver().getCurrentUrl()).endsWith("/orders/" + id);
         assertThat(
                         browser.driver()
