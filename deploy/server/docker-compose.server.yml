@@ -224,7 +224,7 @@ services:
       timeout: 10s
       start_period: 60s
       retries: 3
-    # Not on the services: it must answer while they are down.
+    # Not on the services: it must respond while they are down.
     depends_on: &prepared
       prepare: { condition: service_completed_successfully }
     mem_limit: 80m

@@ -112,7 +112,7 @@ install_server() {
     rm "$state/installing"
     # Caddy has had the start of the services to get it.
     certificate=$(cli doctor --tls-only < /dev/null) ||
-        fail "Paysaga is installed, but $(public_url) does not work yet, so nobody can sign in." "$certificate" \
+        fail "Paysaga is installed, but $(public_url) does not work yet, so operators cannot sign in." "$certificate" \
             "Caddy keeps asking for a certificate. To check again, run: ./paysaga doctor"
 }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** At most one attempt of a key commits, whatever happens to its process. Two replicas share the database. */
+/** At most one attempt of a key commits, even if its process is killed or slow. Two replicas share the database. */
 @Tag("full")
 final class InterruptedRequestsIT {
 

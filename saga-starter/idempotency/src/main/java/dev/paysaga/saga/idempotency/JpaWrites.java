@@ -63,7 +63,7 @@ final class JpaWrites implements TransactionSynchronization {
      *
      * @param forms the entities that forms are bound to
      * @param inTransaction whether the controller has used a read-write transaction, which saves without being asked
-     * @return false if that is impossible, because a query has flushed what nobody has saved
+     * @return false if that is impossible, because a query has flushed unsaved changes
      */
     boolean dropUnsaved(List<Object> forms, boolean inTransaction) {
         if (!askedToWrite && !inTransaction) {
