@@ -67,6 +67,15 @@ class BenchIT {
                 .containsPattern("[1-9]\\d* orders in");
     }
 
+    @Test
+    @Tag("nightly")
+    void a_low_rate_is_sustained_after_a_warm_up() {
+        assertThat(PAYSAGA.succeed("bench", "sustained", "--seconds=10", "--orders=50", "--max-rate=5"))
+                .contains("a burst of 50 orders", "10 orders/s for 1 s")
+                .containsPattern("[1-5] orders/s: sustained for 10 s")
+                .containsPattern("memory at the end +[1-9]");
+    }
+
     /** Each search must find its order. The times, and so the exit code, depend on the machine. */
     @Test
     @Tag("nightly")

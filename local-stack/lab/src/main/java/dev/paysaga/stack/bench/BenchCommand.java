@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
             "Compares the throughput with one database, with two-phase commit over the four databases, and with polling relays, in turn."
         },
         subcommands = {
+            BenchSustainedCommand.class,
             BenchCommand.StormCommand.class,
             BenchBacklogCommand.class,
             BenchCardsCommand.class,

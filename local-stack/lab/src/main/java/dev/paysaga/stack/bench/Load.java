@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Places orders in a shop, and notes when. */
 final class Load {
@@ -50,11 +51,16 @@ final class Load {
 
     /** Sends orders at a fixed rate. The latency of a delayed order counts from its scheduled time. */
     void atRate(int perSecond, Duration duration) {
+        atRate(perSecond, duration, () -> false);
+    }
+
+    /** The same, but it sends no further order once {@code stop} is true. */
+    void atRate(int perSecond, Duration duration, BooleanSupplier stop) {
         long gap = 1_000_000_000L / perSecond;
         long orders = perSecond * duration.toSeconds();
         long start = now();
         try (var requests = new Requests()) {
-            for (long i = 0; i < orders; i++) {
+            for (long i = 0; i < orders && !stop.getAsBoolean(); i++) {
                 long due = start + i * gap;
                 long wait = due - now();
                 while (wait > 0) {

@@ -1,0 +1,40 @@
+package dev.paysaga.stack.bench;
+
+import dev.paysaga.stack.cli.PaysagaCommand;
+import dev.paysaga.stack.cli.Terminal;
+import dev.paysaga.stack.processes.PaymentSystem;
+import dev.paysaga.stack.processes.StackFailure;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "sustained",
+        description = {
+            "Finds the highest rate of wallet orders that is sustained for ten minutes: no refusal, no growing backlog, and p99 below 5 s.",
+            "Warms up the stack, and lowers the rate of a burst by a tenth until a run succeeds. That can take an hour."
+        })
+final class BenchSustainedCommand extends PaysagaCommand {
+
+    @Option(names = "--seconds", defaultValue = "600", description = "How long a rate must hold (${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Option(
+            names = "--orders",
+            defaultValue = "2000",
+            description = "Orders in each round of the warm-up, and in the burst (${DEFAULT-VALUE}).")
+    private int orders;
+
+    @Option(names = "--max-rate", description = "Try no higher rate than this, in orders per second.")
+    private int maxRate = Integer.MAX_VALUE;
+
+    @Override
+    public Integer call() throws Exception {
+        if (seconds < 1 || orders < 1 || maxRate < 1) {
+            throw new StackFailure("--seconds, --orders and --max-rate must be at least 1.");
+        }
+        PaymentSystem system = system();
+        var bench = new SustainedBench(system, BenchCommand.target(system), Terminal.OUT::println);
+        return bench.run(Duration.ofSeconds(seconds), orders, maxRate) ? 0 : 1;
+    }
+}
