@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the web console.
  *
  * @param instances addresses of the management ports of each service's replicas, by service name; a host name with several addresses
- *     stands for a replica at each. For a service without any, the page knows less
+ *     stands for a replica at each. For a service without any, the System page shows one row instead of one per replica
  * @param traceUrl link from an order's page to your trace viewer, with {traceId} in place of the id; without it the page shows the
  *     id only
  * @param apiUrl the base URL at which shops reach the API, for the sample order on the set-up page
