@@ -3,6 +3,8 @@ package dev.paysaga.console.client;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.events.WorkOrderKind;
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,10 @@ public record WorkOrderText(
 
     private static final String ACCEPT = "WRITE_OFF";
 
+    /** Kinds whose money staff can choose to send themselves. */
+    private static final Set<WorkOrderKind> OWING =
+            EnumSet.of(WorkOrderKind.REFUND_OWED, WorkOrderKind.REFUND_SUSPENDED, WorkOrderKind.CAPTURE_SUSPENDED);
+
     private WorkOrderText(String what, String advice, @Nullable String recommended) {
         this(what, advice, recommended, false);
     }
@@ -32,6 +38,9 @@ public record WorkOrderText(
         String amount = requireNonNullElse(item.stake(), "money");
         String cause =
                 item.subject() == null ? "" : requireNonNullElse(item.subject().cause(), "");
+        if (!item.isOpen() && OWING.contains(kind)) {
+            return closedDebt(kind, item.action(), order, amount);
+        }
         return switch (kind) {
             case REFUND_SUSPENDED ->
                 WorkOrderItem.isCardRefund(item.refundNo())
@@ -176,9 +185,22 @@ public record WorkOrderText(
         return new WorkOrderText(kind.meaning() + ".", advice, recommended, true);
     }
 
+    /** A work order that awaits approval can also be closed by another refund, so only its action tells staff to send money. */
+    private static WorkOrderText closedDebt(WorkOrderKind kind, @Nullable String action, String order, String amount) {
+        boolean toMerchant = kind == WorkOrderKind.CAPTURE_SUSPENDED;
+        String receiver = toMerchant ? "the merchant" : "the payer";
+        String past = (toMerchant ? "A payment of " : "A refund of ") + amount + " for " + order + " did not reach "
+                + receiver + ". ";
+        String outcome = "PAY_OUT".equals(action)
+                ? "Paysaga has sent no money. If you chose “Pay it yourself”, send " + amount + " to " + receiver
+                        + " now, unless you already have."
+                : "This work order was closed in another way, so send no money for it.";
+        return new WorkOrderText(past + outcome, "", null);
+    }
+
     private static String payElsewhere(String amount) {
-        return "First choose “Pay it yourself”, which stops any other refund of this money. When this page says Resolved, send "
-                + amount + " to the payer by bank transfer or in another way. Send nothing while it awaits approval.";
+        return "First choose “Pay it yourself”, which stops any other refund of this money. Wait until this page tells you to send "
+                + amount + " to the payer, by bank transfer or in another way. Send nothing while it awaits approval.";
     }
 
     private static WorkOrderText mismatch(String cause, String order, String amount) {

@@ -46,6 +46,39 @@ final class WorkOrderItemTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            REFUND_OWED       | PAY_OUT   | send 20.00 EUR to the payer now, unless you already have.
+            REFUND_OWED       | SETTLED   | send no money for it.
+            REFUND_OWED       | WRITE_OFF | send no money for it.
+            REFUND_SUSPENDED  | PAY_OUT   | send 20.00 EUR to the payer now, unless you already have.
+            REFUND_SUSPENDED  | RETRY     | send no money for it.
+            CAPTURE_SUSPENDED | PAY_OUT   | send 20.00 EUR to the merchant now, unless you already have.
+            CAPTURE_SUSPENDED | RETRY     | send no money for it.
+            """)
+    void a_closed_debt_tells_staff_to_send_money_only_if_they_chose_to(String kind, String action, String ending) {
+        var about = new Subject(AGGREGATE, "1001", "EUR", 2000L, null);
+        var closed = new WorkOrderItem(
+                AGGREGATE,
+                kind,
+                AGGREGATE,
+                null,
+                null,
+                null,
+                null,
+                "",
+                "RESOLVED",
+                null,
+                action,
+                "alice",
+                null,
+                null,
+                null,
+                about);
+
+        assertThat(closed.summary()).endsWith(ending).doesNotContain("still owed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             Off by 6.50 EUR. It closes by itself.                       | Off by 6.50 EUR.
             Order 019b5a3c-7d10-7000-8000-0000abcdef12 is stuck. Look. | Order …abcdef12 is stuck.
             no sentence                                                 | no sentence

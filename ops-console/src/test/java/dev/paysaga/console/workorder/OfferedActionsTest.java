@@ -101,7 +101,7 @@ class OfferedActionsTest {
                         "what happened; RESEND helps",
                         "Pay it yourself",
                         "Recommended",
-                        "says Resolved, then pay 3.00 EUR to the payer yourself",
+                        "Pay 3.00 EUR to the payer yourself, but only when this work order tells you to",
                         "No longer owed");
     }
 

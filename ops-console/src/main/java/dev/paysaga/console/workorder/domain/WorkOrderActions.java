@@ -30,7 +30,7 @@ public final class WorkOrderActions {
     public static final Option PAID_ELSEWHERE = new Option(
             "PAY_OUT",
             "Pay it yourself",
-            "Debits the merchant's account, and sends no money. Wait until this work order says Resolved, then pay %s to the payer yourself.",
+            "Debits the merchant's account, and sends no money. Pay %s to the payer yourself, but only when this work order tells you to.",
             Input.NONE);
 
     private static final Option WAIVE = new Option(
@@ -44,7 +44,7 @@ public final class WorkOrderActions {
                     Counterparty.EXTERNAL,
                     "PAY_OUT",
                     "Pay it yourself",
-                    "Sends no money. Wait until this work order says Resolved, then pay %s to the payer yourself."),
+                    "Sends no money. Pay %s to the payer yourself, but only when this work order tells you to."),
             money(
                     Counterparty.MERCHANT,
                     "RETURN",
@@ -139,7 +139,7 @@ public final class WorkOrderActions {
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
                                 "Pay it yourself",
-                                "Sends no money. Wait until this work order says Resolved, then pay %s to the payer yourself."),
+                                "Sends no money. Pay %s to the payer yourself, but only when this work order tells you to."),
                         money(
                                 Counterparty.MERCHANT,
                                 "RETURN",
@@ -156,7 +156,7 @@ public final class WorkOrderActions {
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
                                 "Pay it yourself",
-                                "Sends no money. Wait until this work order says Resolved, then pay %s to the merchant yourself."));
+                                "Sends no money. Pay %s to the merchant yourself, but only when this work order tells you to."));
             case REFUND_OWED -> List.of(PAID_ELSEWHERE, WAIVE);
             case REFUND_UNKNOWN ->
                 List.of(new Option(
