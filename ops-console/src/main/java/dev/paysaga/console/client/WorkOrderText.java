@@ -233,7 +233,8 @@ public record WorkOrderText(
             case "CAPTURED" ->
                 new WorkOrderText(
                         lost + ", for which the payer has paid " + amount + ".",
-                        "Do not charge the payer again. Check in your shop whether the order was already delivered or refunded. If not,"
+                        "Do not charge the payer again. Check in the provider's dashboard whether the payment was refunded or disputed, and in"
+                                + " your shop whether the order was already delivered or repaid. Only if none of that happened,"
                                 + " deliver it and correct its stock, or refund it in the provider's dashboard."
                                 + then,
                         ACCEPT);
