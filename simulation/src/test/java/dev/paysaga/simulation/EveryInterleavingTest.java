@@ -263,7 +263,13 @@ class EveryInterleavingTest {
         return Stream.of(
                 CARD.refunds(1).providerFaults(3),
                 CARD.providerFaults(2).and(MANUAL_CAPTURE, DASHBOARD_CAPTURE, LATE_PAYER),
-                CARD.refunds(1).providerFaults(1).and(DASHBOARD_CAPTURE, DASHBOARD_REFUND, FAILING_REFUNDS, DISPUTE));
+                // Each pair of these four options meets a fault. All four together exceed the heap, so only random
+                // walks cover that.
+                CARD.refunds(1).providerFaults(1).and(DASHBOARD_CAPTURE, DASHBOARD_REFUND, FAILING_REFUNDS),
+                CARD.refunds(1).providerFaults(1).and(DASHBOARD_CAPTURE, DISPUTE),
+                CARD.refunds(1).providerFaults(1).and(DASHBOARD_REFUND, DISPUTE),
+                CARD.refunds(1).providerFaults(1).and(FAILING_REFUNDS, DISPUTE),
+                CARD.refunds(1).and(DASHBOARD_REFUND, FAILING_REFUNDS, DISPUTE));
     }
 
     @ParameterizedTest
