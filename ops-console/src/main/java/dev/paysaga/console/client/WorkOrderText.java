@@ -39,7 +39,7 @@ public record WorkOrderText(
         String cause =
                 item.subject() == null ? "" : requireNonNullElse(item.subject().cause(), "");
         if (!item.isOpen() && OWING.contains(kind)) {
-            return closedDebt(kind, item.action(), order, amount);
+            return closedDebt(kind, item, order, amount);
         }
         return switch (kind) {
             case REFUND_SUSPENDED ->
@@ -185,14 +185,17 @@ public record WorkOrderText(
         return new WorkOrderText(kind.meaning() + ".", advice, recommended, true);
     }
 
-    /** A work order that awaits approval can also be closed by another refund, so only its action tells staff to send money. */
-    private static WorkOrderText closedDebt(WorkOrderKind kind, @Nullable String action, String order, String amount) {
+    /**
+     * Another refund can close a work order that awaits approval, and several people can try to pay it. So only the one whose decision
+     * was carried out is told to send money.
+     */
+    private static WorkOrderText closedDebt(WorkOrderKind kind, WorkOrderItem item, String order, String amount) {
         boolean toMerchant = kind == WorkOrderKind.CAPTURE_SUSPENDED;
         String receiver = toMerchant ? "the merchant" : "the payer";
         String past = (toMerchant ? "A payment of " : "A refund of ") + amount + " for " + order + " did not reach "
                 + receiver + ". ";
-        String outcome = "PAY_OUT".equals(action)
-                ? "Paysaga has sent no money. If you chose “Pay it yourself”, send " + amount + " to " + receiver
+        String outcome = "PAY_OUT".equals(item.action())
+                ? "Paysaga has sent no money. Only if you are " + item.actor() + ", send " + amount + " to " + receiver
                         + " now, unless you already have."
                 : "This work order was closed in another way, so send no money for it.";
         return new WorkOrderText(past + outcome, "", null);

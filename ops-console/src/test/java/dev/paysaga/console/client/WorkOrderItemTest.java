@@ -75,6 +75,7 @@ final class WorkOrderItemTest {
                 about);
 
         assertThat(closed.summary()).endsWith(ending).doesNotContain("still owed");
+        assertThat(closed.summary().contains("Only if you are alice,")).isEqualTo(action.equals("PAY_OUT"));
     }
 
     @ParameterizedTest
