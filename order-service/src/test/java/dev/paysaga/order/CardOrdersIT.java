@@ -189,6 +189,30 @@ class CardOrdersIT extends OrderTestBase {
     }
 
     @Test
+    void an_order_in_a_backup_keeps_its_hour_in_each_state_that_it_waits_in() throws Exception {
+        UUID id = placeCard();
+        Instant hour = jdbc.sql("insert into backup_restores (backup_at) values (now()) returning restored_at")
+                .query(Instant.class)
+                .single()
+                .plus(Duration.ofHours(1));
+        try {
+            assertThat(deadline(id)).isEqualTo(hour);
+            poll(reserved(id));
+            assertThat(deadline(id)).isEqualTo(hour);
+            poll(new PaymentAuthorized(id, merchant, "EUR", TOTAL, Instant.now().minusSeconds(1)));
+            assertThat(deadline(id)).as("it may have been captured since").isEqualTo(hour);
+            poll(new PaymentCaptured(id, merchant, "EUR", TOTAL), new StockCommitted(id, merchant));
+            assertThat(deadline(id)).isNull();
+
+            UUID later = place();
+            poll(reserved(later));
+            assertThat(deadline(later)).isBefore(hour);
+        } finally {
+            jdbc.sql("delete from backup_restores").update();
+        }
+    }
+
+    @Test
     void an_overdue_capture_has_a_work_order_until_its_outcome_arrives() throws Exception {
         UUID id = authorized();
         post("/v1/orders/" + id + "/captures", example(1));

@@ -72,6 +72,13 @@ public final class OrderStore {
 
     private static final String BY_ID = "where order_id = any(?) order by order_id for update";
 
+    /**
+     * The earliest deadline of an order {@code o} that came from a backup; null for any other. The trigger {@code postpone_deadlines} sets
+     * it at the restore, and the order keeps it in later states: it may have been paid since, and the provider is still being asked.
+     */
+    private static final String HOUR_AFTER_RESTORE =
+            "(select max(restored_at) + interval '1 hour' from backup_restores where restored_at > o.created_at)";
+
     /** Also takes {@link #waits}. */
     private static final BatchStatement<Order> INSERT = new BatchStatement<Order>("""
             insert into orders ({columns}, deadline_at)
@@ -104,10 +111,11 @@ public final class OrderStore {
                    captured_amount = c.captured_amount, processing = c.processing, risk = c.risk, updated_at = now(),
                    balance_facts = c.balance_facts, waits_for = c.waits_for, replaced = c.replaced, instructions = c.instructions,
                    deadline_at = case when c.same_deadline then o.deadline_at
-                                      else coalesce(c.deadline, now() + c.wait * interval '1 millisecond') end
+                                      when c.deadline is not null or c.wait is not null
+                                      then greatest(coalesce(c.deadline, now() + c.wait * interval '1 millisecond'), %s) end
               from unnest({arrays}) as c ({columns})
              where o.order_id = c.order_id and o.version = c.version_before
-            """)
+            """.formatted(HOUR_AFTER_RESTORE))
             .uuid("order_id", change -> change.after().orderId())
             .integer("version_before", change -> change.before().version())
             .code("state", change -> change.after().status())
