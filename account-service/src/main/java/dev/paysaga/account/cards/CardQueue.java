@@ -220,6 +220,16 @@ final class CardQueue {
         return !withoutTurn.isEmpty();
     }
 
+    /** Ends the backoff of the payments that have no page yet, so that it does not outlast their orders' deadlines. */
+    void retryPages(UUID providerAccountId) {
+        jdbc.sql(CardStore.DUE_NOW + """
+                , hints = hints + 1, retries = 0 where order_id = any(array(
+                    select order_id from card_payments where provider_account_id = ? and due_at is not null and card -> 'page' = 'null'
+                    for update skip locked))
+                """).param(providerAccountId).update();
+        cards.wake(providerAccountId);
+    }
+
     /** Ends running turns, whose commits may be lost. The 30 s allow for the clock of the service that dated an event. */
     @EventListener(DatabaseReplaced.class)
     void databaseReplaced() {

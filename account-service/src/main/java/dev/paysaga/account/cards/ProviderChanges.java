@@ -84,6 +84,7 @@ final class ProviderChanges {
                 } while (next != null);
                 lost.searched(account, restore);
             }
+            queue.retryPages(account);
             return true;
         } catch (ProviderFailure e) {
             failed(account, "pages", e);
@@ -110,6 +111,7 @@ final class ProviderChanges {
                 more = next != null && !lost.knowsAny(account, found.pages());
             }
             lost.searched(account, start);
+            queue.retryPages(account);
         } catch (ProviderFailure e) {
             failed(account, "pages", e);
         }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -359,6 +360,31 @@ class LostPaymentsIT extends CardTestBase {
                         .map(UUID::toString)
                         .toList());
         assertThat(stripe.traffic().of(Operation.LIST_PAGES)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_payment_that_has_backed_off_during_a_long_search_gets_its_page_when_it_ends(boolean recorded) {
+        workers.stop();
+        UUID order = newOrder();
+        poll(repeating(order, order));
+        jdbc.sql("update card_payments set due_at = now() + interval '1 hour' where order_id = ?")
+                .param(order)
+                .update();
+
+        if (recorded) {
+            restore();
+        } else {
+            jdbc.sql(
+                            "update provider_accounts set searched_start = searched_start - interval '1 day' where provider_account_id = ?")
+                    .param(providerAccount)
+                    .update();
+            // After a restart, only an account with work is searched.
+            poll(repeating(newOrder(), newOrder()));
+            workers.start();
+        }
+
+        awaitStatus(order, "AUTHORIZING");
     }
 
     @Test
