@@ -3,6 +3,8 @@ package dev.paysaga.stack.chaos.verdict;
 import dev.paysaga.reconciliation.Report;
 import dev.paysaga.stack.chaos.verdict.Evidence.Work;
 import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.Sql;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,7 @@ public record RunTotals(Databases databases, String merchants) {
         counts.put("refunds", count(REFUNDS, "true"));
         counts.put(
                 "  in suspense, with a work order",
-                databases.number(
+                number(
                         "account",
                         "select count(*) from work_orders where refund_no is not null and merchant_id like '"
                                 + merchants + "%'"));
@@ -53,9 +55,16 @@ public record RunTotals(Databases databases, String merchants) {
     }
 
     private long count(String rows, String condition) throws SQLException {
-        return databases.number(
+        return number(
                 "order",
                 "select count(*) from " + rows + " where orders.merchant_id like '" + merchants + "%' and "
                         + condition);
+    }
+
+    /** As the service's own role, because a deployed system gives the verdict no other password. */
+    private long number(String service, String query) throws SQLException {
+        try (Connection db = databases.connect(service)) {
+            return Sql.number(db, query);
+        }
     }
 }
