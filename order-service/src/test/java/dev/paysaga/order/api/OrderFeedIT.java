@@ -14,6 +14,7 @@ import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.testkit.TestServers;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -67,16 +68,16 @@ class OrderFeedIT {
                     .toList();
             var seen = new ArrayList<UUID>();
             String next = null;
-            boolean done;
-            do {
-                done = placing.stream().allMatch(Future::isDone);
+            // Any other transaction on the server can hold back the last orders, even after all are placed.
+            Instant limit = Instant.now().plusSeconds(120);
+            while (seen.size() < placing.size() && Instant.now().isBefore(limit)) {
                 FeedPage page = read(next, 20);
                 while (!page.orders().isEmpty()) {
                     seen.addAll(ids(page));
                     page = read(page.next(), 20);
                 }
                 next = page.next();
-            } while (!done);
+            }
 
             var placed = new ArrayList<UUID>();
             for (Future<UUID> order : placing) {
