@@ -7,7 +7,6 @@ import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.processes.Await;
-import dev.paysaga.stack.processes.Probe;
 import dev.paysaga.stack.processes.embedded.Stack;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,15 +181,15 @@ class FailoverIT {
         CompletableFuture<Void> restart;
         try {
             stack.failOver("order-db");
-            assertRefused("A");
+            assertRefused(attempt("A"));
             // Otherwise the 503 could come from a connection to the old primary.
             stack.kill("order");
             restart = CompletableFuture.runAsync(() -> succeeds("start", "order"));
-            await(
-                    "order-service listens",
-                    () -> Probe.listens(stack.ports().of("order").number()),
-                    true);
-            assertRefused("A");
+            // An open port proves nothing: the command listens on it for a moment, to check that it is free.
+            assertRefused(Awaitility.await("the first response after the restart")
+                    .atMost(SETTLING)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> attempt("A"), response -> true));
         } finally {
             stack.launch("kafka");
         }
@@ -219,9 +219,12 @@ class FailoverIT {
         awaitPosted("shop", 2 * PRICE);
     }
 
-    private void assertRefused(String number) throws IOException {
-        Answer response = services.attempt(
+    private Answer attempt(String number) throws IOException {
+        return services.attempt(
                 "order", "POST", "/v1/orders", body(number, "alice", "tea"), shop.token(), "key-" + number);
+    }
+
+    private static void assertRefused(Answer response) {
         assertThat(response.status()).as("%s", response).isEqualTo(503);
         assertThat(response.headers()).containsKey("retry-after");
     }
