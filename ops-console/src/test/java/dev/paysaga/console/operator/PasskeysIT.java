@@ -40,6 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.support.ui.ExpectedConditions;
+import org.openqa.selenium.support.ui.WebDriverWait;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticator;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -54,6 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PasskeysIT extends PagesServer {
 
     private static final String URL = TlsProxy.INSTANCE.url();
+    private static final Duration WAIT = Duration.ofSeconds(20);
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static Browser browser;
@@ -400,6 +403,8 @@ class PasskeysIT extends PagesServer {
 
     private static void assertPasskeyIsRefused() {
         await("#passkey button").click();
+        // The page before it can have a note too, about the ended session.
+        new WebDriverWait(browser.driver(), WAIT).until(ExpectedConditions.urlContains("ended=passkey"));
         assertThat(await(".note.bad:not([hidden])").getText()).startsWith("This passkey was not accepted");
     }
 
@@ -465,6 +470,6 @@ class PasskeysIT extends PagesServer {
     }
 
     private static WebElement await(String selector) {
-        return browser.await(selector, Duration.ofSeconds(20));
+        return browser.await(selector, WAIT);
     }
 }
