@@ -17,6 +17,7 @@ import org.springframework.jdbc.core.JdbcOperations;
 public class OrderApplication {
 
     public static void main(String[] args) {
+        CarrierThreads.ensureMinimum();
         SpringApplication.run(OrderApplication.class, args);
     }
 
