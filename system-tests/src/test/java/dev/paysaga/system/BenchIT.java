@@ -72,7 +72,7 @@ class BenchIT {
     void a_low_rate_is_sustained_after_a_warm_up() {
         assertThat(PAYSAGA.succeed("bench", "sustained", "--seconds=10", "--orders=50", "--max-rate=5"))
                 .contains("a burst of 50 orders", "10 orders/s for 1 s")
-                .containsPattern("[1-5] orders/s: sustained for 10 s")
+                .containsPattern("([1-5]) orders/s: trying for 10 s\\R\\1 orders/s: sustained for 10 s")
                 .containsPattern("memory at the end +[1-9]");
     }
 

@@ -81,6 +81,7 @@ final class SustainedBench {
     }
 
     private boolean sustains(int rate, Duration duration, Admin kafka) throws Exception {
+        out.accept(rate + " orders/s: trying for " + duration.toSeconds() + " s");
         system.inFlight().await(DRAINED);
         var stop = new AtomicBoolean();
         try (var arrivals = new Arrivals(target.bootstrapServers());
