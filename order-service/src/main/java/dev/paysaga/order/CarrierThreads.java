@@ -14,7 +14,7 @@ final class CarrierThreads {
 
     private CarrierThreads() {}
 
-    /** Keeps a number that is set already. The JDK reads it once, when the first virtual thread is created. */
+    /** Keeps a number that is set already. The JDK reads it only once, so call this before anything uses virtual threads. */
     static void ensureMinimum() {
         int carriers = Math.max(MINIMUM, Runtime.getRuntime().availableProcessors());
         System.getProperties().putIfAbsent(PROPERTY, Integer.toString(carriers));
