@@ -270,7 +270,7 @@ services:
   # Stands in for Stripe. To connect a merchant: ./paysaga sandbox --merchant acme
   sandbox:
     <<: *service
-    image: paysaga/sandbox:0.5.0
+    image: paysaga/sandbox:0.6.0
     build: { context: ., args: { SERVICE: sandbox } }
     # The URL is that of its pay pages in this machine's browser.
     command: ["0.0.0.0", "8080", "http://127.0.0.1:${PAYSAGA_SANDBOX_PORT:-8087}", "/data/journal"]
@@ -285,7 +285,7 @@ services:
 
   order:
     <<: *service
-    image: paysaga/order:0.5.0
+    image: paysaga/order:0.6.0
     build: { context: ., args: { SERVICE: order } }
     networks: [bus, order-data, merchant]
     ports:
@@ -309,7 +309,7 @@ services:
 
   inventory:
     <<: *service
-    image: paysaga/inventory:0.5.0
+    image: paysaga/inventory:0.6.0
     build: { context: ., args: { SERVICE: inventory } }
     networks: [bus, inventory-data]
     ports:
@@ -329,7 +329,7 @@ services:
 
   account:
     <<: *service
-    image: paysaga/account:0.5.0
+    image: paysaga/account:0.6.0
     build: { context: ., args: { SERVICE: account } }
     networks: [bus, account-data, provider]
     ports:
@@ -353,7 +353,7 @@ services:
 
   notification:
     <<: *service
-    image: paysaga/notification:0.5.0
+    image: paysaga/notification:0.6.0
     build: { context: ., args: { SERVICE: notification } }
     networks: [bus, notification-data, merchant]
     ports:
@@ -376,7 +376,7 @@ services:
   # Takes no part in any saga: it reads what is published and what the services state, and compares.
   console:
     <<: *service
-    image: paysaga/console:0.5.0
+    image: paysaga/console:0.6.0
     build: { context: ., args: { SERVICE: console } }
     networks: [bus, console-data]
     ports:
@@ -410,7 +410,7 @@ services:
   # The sample shop. It seeds the merchant acme, and signs any visitor in to the console: for this machine only.
   shop:
     <<: *service
-    image: paysaga/shop:0.5.0
+    image: paysaga/shop:0.6.0
     build: { context: ., args: { SERVICE: shop } }
     networks: [merchant, provider]
     ports: ["127.0.0.1:${PAYSAGA_SHOP_PORT:-8088}:8080"]

@@ -327,7 +327,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-chm86t47bm
-        image: paysaga/account:0.5.0
+        image: paysaga/account:0.6.0
         lifecycle:
           preStop:
             sleep:
@@ -485,7 +485,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-chm86t47bm
-        image: paysaga/console:0.5.0
+        image: paysaga/console:0.6.0
         lifecycle:
           preStop:
             sleep:
@@ -645,7 +645,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-chm86t47bm
-        image: paysaga/inventory:0.5.0
+        image: paysaga/inventory:0.6.0
         lifecycle:
           preStop:
             sleep:
@@ -800,7 +800,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-chm86t47bm
-        image: paysaga/notification:0.5.0
+        image: paysaga/notification:0.6.0
         lifecycle:
           preStop:
             sleep:
@@ -964,7 +964,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-chm86t47bm
-        image: paysaga/order:0.5.0
+        image: paysaga/order:0.6.0
         lifecycle:
           preStop:
             sleep:
