@@ -19,7 +19,15 @@ public record Release(String version, String commit) {
                 new Release("0.1.0", "6f789add5e8abbc654ced4ea4b7427c1e346ceef"),
                 new Release("0.2.0", "11f8022af048d2f99e837726ec6cb738f5beedc1"),
                 new Release("0.3.0", "60739de45511a2c3d31a6edd67c08c4b3bbccd75"),
-                new Release("0.4.0", "26f92f2c1d7e59abc78a50bacc773b9284d558ec"));
+                new Release("0.4.0", "26f92f2c1d7e59abc78a50bacc773b9284d558ec"),
+                new Release("0.5.0", "3c62ea11197d4fb2c610e81ed9a555a47d37d4f2"));
+    }
+
+    static Release of(String version) {
+        return all().stream()
+                .filter(release -> release.version().equals(version))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The release's sources and programs. */

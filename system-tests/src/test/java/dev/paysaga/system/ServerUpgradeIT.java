@@ -33,6 +33,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ServerUpgradeIT {
 
+    /** Not the last release: the upgrade from this one has a migration to fail, and finds no copy of the server's files. */
+    private static final Release RELEASE = Release.of("0.4.0");
+
     private static final Duration WAIT = Duration.ofMinutes(5);
 
     /** The promise of docs/server.md. */
@@ -66,7 +69,7 @@ final class ServerUpgradeIT {
                 rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete
                 git init --quiet && git fetch --quiet '%s' HEAD && git tag next FETCH_HEAD
                 git checkout --quiet --detach %s
-                """.formatted(Repository.ROOT, Release.all().getLast().commit()));
+                """.formatted(Repository.ROOT, RELEASE.commit()));
         AROUND.create();
         SERVER.succeed("./paysaga install --no-approval-limits --domain " + Server.DOMAIN);
 
