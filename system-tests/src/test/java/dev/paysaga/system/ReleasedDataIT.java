@@ -114,6 +114,44 @@ final class ReleasedDataIT {
         }
     }
 
+    /** {@link ReleasedOrdersIT} continues its refunds and queued orders. */
+    @Nested
+    final class Release050 extends WithCardsAndStatements {
+        Release050() {
+            super("0.5.0");
+        }
+
+        @Override
+        List<String> provenSources() {
+            return List.of("bank PROVEN 17010", "stripe PROVEN 12320");
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            B-paid   | CANCELED ALREADY_PAID, PAID, CANCELED REPLACED
+            B-queued | CREATED, CANCELING REPLACED, STOCK_RESERVED
+            B-wallet | CREATED, CANCELING REPLACED
+            """)
+        void the_attempts_of_a_reference_are_listed_newest_first(String reference, String attempts) throws Exception {
+            JsonNode orders =
+                    json(get("order", "/v1/orders?reference=" + reference, TestTokens.token("acme", "orders:read")));
+
+            assertThat(orders.path("orders").valueStream())
+                    .map(order -> (order.path("status").asString() + " "
+                                    + order.path("reason").asString(""))
+                            .strip())
+                    .containsExactly(attempts.split(", "));
+        }
+
+        @Test
+        void a_voucher_stays_the_next_action() throws Exception {
+            JsonNode order = json(
+                    get("order", "/v1/orders/" + services.orderId("voucher"), TestTokens.token("acme", "orders:read")));
+
+            assertThat(order.at("/nextAction/type").asString()).isEqualTo("INSTRUCTIONS");
+        }
+    }
+
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
     abstract static class WithOrders {
@@ -357,7 +395,11 @@ final class ReleasedDataIT {
                 JsonNode recorded = JsonMapper.shared().readTree(card.getValue());
                 assertThat(payment.findValue("disputes")).hasSameSizeAs(recorded.path("disputes"));
             }
-            assertThat(cards.column("disputed")).contains("t", "f");
+            assertThat(cards.column("card"))
+                    .as("payments with and without disputes")
+                    .map(card ->
+                            JsonMapper.shared().readTree(card).path("disputes").isEmpty())
+                    .contains(true, false);
         }
 
         @Test
@@ -419,8 +461,8 @@ final class ReleasedDataIT {
                 String number, String orderStatus, String paymentStatus) throws Exception {
             String token = TestTokens.token("acme", "accounts:read", "orders:read");
 
-            JsonNode order = json(get("order", "/v1/orders/" + orderId(number), token));
-            JsonNode payment = json(get("account", "/v1/payments/" + orderId(number), token));
+            JsonNode order = json(get("order", "/v1/orders/" + services.orderId(number), token));
+            JsonNode payment = json(get("account", "/v1/payments/" + services.orderId(number), token));
 
             assertThat(order.path("status").asString()).isEqualTo(orderStatus);
             assertThat(payment.path("status").asString()).isEqualTo(paymentStatus);
@@ -438,7 +480,8 @@ final class ReleasedDataIT {
             assertThat(services.released("order").table("api_keys").map("name", "last_four"))
                     .containsEntry(name, key.substring(key.length() - 4));
 
-            assertThat(get("order", "/v1/orders/" + orderId("acme-01"), key).statusCode())
+            assertThat(get("order", "/v1/orders/" + services.orderId("acme-01"), key)
+                            .statusCode())
                     .isEqualTo(status);
         }
 
@@ -612,13 +655,6 @@ final class ReleasedDataIT {
 
         private int count(String service, String table) {
             return JdbcTestUtils.countRowsInTable(services.jdbc(service), table);
-        }
-
-        private String orderId(String number) {
-            return services.released("order")
-                    .table("orders")
-                    .map("out_trade_no", "order_id")
-                    .get(number);
         }
     }
 

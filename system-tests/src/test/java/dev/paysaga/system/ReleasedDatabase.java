@@ -44,6 +44,10 @@ record ReleasedDatabase(List<Table> tables) {
             return rows.stream().map(row -> row.get(index)).toList();
         }
 
+        String value(List<String> row, String column) {
+            return row.get(columns.indexOf(column));
+        }
+
         /** The values of one column by those of another. */
         Map<String, String> map(String key, String value) {
             List<String> values = column(value);

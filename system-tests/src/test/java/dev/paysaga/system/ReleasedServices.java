@@ -27,7 +27,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The current services in this JVM, on the databases of a release. They consume no events. */
+/** The current services in this JVM, on the databases of a release. By default, they consume no events. */
 final class ReleasedServices implements AutoCloseable {
 
     static final Path DATA = Path.of("src/test/resources/data");
@@ -44,7 +44,7 @@ final class ReleasedServices implements AutoCloseable {
     private final String version;
     private final Path folder;
     private final String receiver;
-    private final Path webhookKeys;
+    private final Path keyFile;
 
     /** @param receiver the URL that replaces those of all webhook endpoints */
     ReleasedServices(String version, Path folder, String receiver) throws IOException {
@@ -53,7 +53,7 @@ final class ReleasedServices implements AutoCloseable {
         this.version = version;
         this.folder = folder;
         this.receiver = receiver;
-        this.webhookKeys = Files.writeString(
+        this.keyFile = Files.writeString(
                 folder.resolve("keys"), "1 " + Base64.getEncoder().encodeToString(new byte[32]));
     }
 
@@ -74,7 +74,7 @@ final class ReleasedServices implements AutoCloseable {
         properties.put("saga.consumer.enabled", false);
         properties.put("saga.idempotency.retention", "36500d");
         properties.put("saga.parking.retention", "36500d");
-        properties.put("paysaga.webhooks.key-file", webhookKeys.toString());
+        properties.put("paysaga.webhooks.key-file", keyFile.toString());
         properties.put("paysaga.webhooks.allow", "127.0.0.0/8");
         properties.putAll(settings);
         var environment = new StandardEnvironment();
@@ -121,6 +121,20 @@ final class ReleasedServices implements AutoCloseable {
 
     ReleasedDatabase released(String name) {
         return released.get(name);
+    }
+
+    /** The id of a recorded order. */
+    String orderId(String number) {
+        return released("order")
+                .table("orders")
+                .where("out_trade_no", number)
+                .column("order_id")
+                .getFirst();
+    }
+
+    /** The key with which the recorded secrets are encrypted. */
+    Path keyFile() {
+        return keyFile;
     }
 
     Map<String, ConfigurableApplicationContext> running() {
