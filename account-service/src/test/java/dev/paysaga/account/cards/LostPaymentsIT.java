@@ -159,7 +159,11 @@ class LostPaymentsIT extends CardTestBase {
 
         awaitDetail(succeeds, "captured 10.00 EUR");
         awaitDetail(fails, "nothing was charged");
-        assertThat(checkWatched()).isZero();
+        // The list of changes can make a decided debit due once more.
+        eventually(() -> assertThat(jdbc.sql("select count(*) from lost_payments where due_at is not null")
+                        .query(Long.class)
+                        .single())
+                .isZero());
     }
 
     @Test
