@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ./paysaga bench} writes to the services' databases and takes over their relays. Afterwards everything must still agree. */
-@Tag("full")
-@Order(1) // kills nothing, so its graceful stop leaves the class archives that speed up all later starts
+@Tag("nightly")
 class BenchIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(4);
@@ -38,7 +36,6 @@ class BenchIT {
     }
 
     @Test
-    @Tag("nightly")
     void one_merchants_checkout_orders_stay_within_the_rate_limits_and_debits_can_be_copied() {
         assertThat(PAYSAGA.succeed(
                         "bench",
@@ -54,21 +51,18 @@ class BenchIT {
     }
 
     @Test
-    @Tag("nightly")
     void orders_with_an_api_key_are_compared_with_those_with_a_jwt() {
         assertThat(PAYSAGA.succeed("bench", "keys", "--rate=2", "--seconds=1", "--pairs=1"))
                 .containsPattern("CPU per order( +\\d+[.,]\\d+ +\\(.*?\\)){3}");
     }
 
     @Test
-    @Tag("nightly")
     void two_phase_commit_behind_the_http_front_commits_each_accepted_order_in_all_databases() {
         assertThat(PAYSAGA.succeed("bench", "yardstick", "two_phase_commit", "--warm-up=1", "--seconds=1"))
                 .containsPattern("[1-9]\\d* orders in");
     }
 
     @Test
-    @Tag("nightly")
     void a_low_rate_is_sustained_after_a_warm_up() {
         assertThat(PAYSAGA.succeed("bench", "sustained", "--seconds=10", "--orders=50", "--max-rate=5"))
                 .contains("a burst of 50 orders", "10 orders/s for 1 s")
@@ -78,7 +72,6 @@ class BenchIT {
 
     /** Each search must find its order. The times, and so the exit code, depend on the machine. */
     @Test
-    @Tag("nightly")
     void the_overview_and_the_searches_are_compared_at_two_sizes() {
         assertThat(PAYSAGA.run("bench", "search", "--from=6000", "--to=7000", "--rounds=3")
                         .output())
@@ -86,7 +79,6 @@ class BenchIT {
     }
 
     @Test
-    @Tag("nightly")
     void settled_orders_and_a_comparison_leave_no_difference() {
         CommandLine.Result fill = PAYSAGA.run("bench", "fill", "--orders", "3000");
         CommandLine.Result bench = PAYSAGA.run(

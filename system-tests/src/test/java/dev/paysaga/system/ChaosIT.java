@@ -2,14 +2,24 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
-@Tag("full")
+/** Runs last and alone, because chaos on an overloaded machine is inconclusive. */
+@Order(Integer.MAX_VALUE)
+@ResourceLock(SecondLane.LOCK)
 class ChaosIT {
 
     private static final CommandLine PAYSAGA =
             new CommandLine("chaos").sharingClasses().with("ORDER_DEADLINES_CARD_GRACE", "0s");
+
+    @BeforeAll
+    static void stop_the_shared_stack() {
+        SharedStack.PAYSAGA.discard();
+    }
 
     /** Twelve faults, so that each of the eleven kinds is drawn. */
     @Test

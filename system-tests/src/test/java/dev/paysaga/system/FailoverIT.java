@@ -20,13 +20,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Promotes asynchronous standbys that lack commits whose events are already published. Each test has its own merchant. */
 @Tag("full")
-@Order(2)
+@SecondLane
 class FailoverIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(2);
@@ -34,7 +33,7 @@ class FailoverIT {
 
     /** Orders wait for a failover or for the broker, and must not time out. */
     private static final CommandLine PAYSAGA =
-            new CommandLine("failover").sharingClasses().with("ORDER_DEADLINES_UNCONFIRMED", "10m");
+            new CommandLine("failover").readingSharedClasses().with("ORDER_DEADLINES_UNCONFIRMED", "10m");
 
     private final Stack stack = PAYSAGA.stack();
     private final Services services = new Services(stack);

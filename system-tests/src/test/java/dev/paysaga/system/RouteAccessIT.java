@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -42,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The approval limit is 0, so nothing may move money.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("full")
+@SecondLane
 class RouteAccessIT {
 
     private static final String MONEY = "ops:money";

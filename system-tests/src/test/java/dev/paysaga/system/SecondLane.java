@@ -9,11 +9,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Classes with this annotation run one at a time, in parallel with all others. They must not use {@link CommandLine#sharingClasses}.
+ * Classes with this annotation run one at a time, in parallel with all others. Their stacks use {@link CommandLine#readingSharedClasses}.
  * System tests spend much of their time waiting, so two of them fit on two cores.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("second lane")
-public @interface SecondLane {}
+@ResourceLock(SecondLane.LOCK)
+public @interface SecondLane {
+
+    /** A class of the first lane that takes this lock runs alone. */
+    String LOCK = "second lane";
+}

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.simulation.history.History;
-import dev.paysaga.simulation.history.HistoryReplay;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
@@ -23,14 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,13 +29,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("nightly")
-@Order(3)
 class StackIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(6);
@@ -271,60 +260,20 @@ class StackIT {
         assertThat(merchant.stock("tea").number("onHand")).isEqualTo(99);
     }
 
-    @Test
-    void orders_follow_the_decisions_of_the_services_although_one_is_killed() {
-        assertSettledThroughKills(200, List.of("account"));
-    }
-
     /** Nightly, because ChaosIT kills processes under load in every full build. */
     @Test
     void two_thousand_orders_are_settled_although_each_process_is_killed_once() {
-        assertSettledThroughKills(
-                2_000, stack.states().stream().map(state -> state.name()).toList());
-    }
+        List<String> processes =
+                stack.states().stream().map(state -> state.name()).toList();
 
-    private void assertSettledThroughKills(int orders, List<String> processes) {
-        Merchant merchant = merchantWithStock();
-        merchant.receive("tea", "more", orders);
-        Set<String> orderIds = ConcurrentHashMap.newKeySet();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var clients = new Semaphore(16);
-            List<CompletableFuture<Void>> placed = new ArrayList<>();
-            for (int number = 1; number <= orders; number++) {
-                String body = Merchant.order("F-" + number, "alice", "EUR", "tea", 1, 100);
-                placed.add(CompletableFuture.runAsync(
-                        () -> {
-                            clients.acquireUninterruptibly();
-                            try {
-                                orderIds.add(merchant.place(body).text("orderId"));
-                            } finally {
-                                clients.release();
-                            }
-                        },
-                        threads));
-            }
-            processes.forEach(process -> {
-                stack.kill(process);
-                stack.start(process);
-            });
-            placed.forEach(CompletableFuture::join);
-        }
-
-        assertThat(orderIds).hasSize(orders);
-        assertThat(stack.inFlight().await(SETTLING)).matches(pending -> pending.none(), "no event is in flight");
-        assertThat(PAYSAGA.run("reconcile"))
-                .matches(report -> report.output().contains("the books balance: no difference"), "the books balance")
-                .matches(report -> report.code() == 0, "exit code 0");
-        History history = RecordedHistory.of(stack);
-        assertThat(history.transitions()).hasSizeGreaterThan(orders * 5);
-        assertThat(HistoryReplay.deviations(history))
-                .as("steps that differ from the decisions of the services")
-                .isEmpty();
-        orderIds.stream()
-                .skip(ThreadLocalRandom.current().nextInt(orders - 20))
-                .limit(20)
-                .forEach(orderId ->
-                        assertThat(merchant.order(orderId).text("status")).isIn(Merchant.TERMINAL));
+        OrderBurst.assertSettledDespite(
+                PAYSAGA,
+                merchantWithStock(),
+                2_000,
+                () -> processes.forEach(process -> {
+                    stack.kill(process);
+                    stack.start(process);
+                }));
     }
 
     private static String jsonOrder(Merchant merchant) {

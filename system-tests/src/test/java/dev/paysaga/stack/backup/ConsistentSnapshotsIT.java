@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.Sql;
+import dev.paysaga.system.SecondLane;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import java.lang.reflect.Proxy;
@@ -19,11 +20,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Here, because the command line's module has no PostgreSQL for tests. */
-@Tag("full")
+@SecondLane
 final class ConsistentSnapshotsIT {
 
     private static final List<String> SERVICES = List.of("publisher", "consumer");
