@@ -21,12 +21,14 @@ final class Readme {
     /** At the start of a line, up to an explanation or a comment. */
     private static final Pattern COMMAND = Pattern.compile("(?m)^ *\\./paysaga (.+?)(?: {2}| #|$)");
 
+    private static final List<String> STOPPING = List.of("chaos", "down");
+
     private Readme() {}
 
-    /** The arguments of each command, in the order of the pages. {@code down} comes last, since the others need the stack. */
+    /** The arguments of each command, in the order of the pages. Those that stop the stack come last, since the others need it. */
     static List<List<String>> commands() throws IOException {
         return Stream.concat(commandsOf("README.md"), commandsOf("docs/commands.md"))
-                .sorted(Comparator.comparing(command -> command.getFirst().equals("down")))
+                .sorted(Comparator.comparing(command -> STOPPING.indexOf(command.getFirst())))
                 .toList();
     }
 
