@@ -9,7 +9,8 @@
     <name>Paysaga</name>
     <description>A choreographed payment saga: outbox, relay, idempotent reactions, an exact ledger, and proof.</description>
 
-    <!-- Maven starts modules in this order once their dependencies are built, so those with the longest tests come first. -->
+    <!-- Maven starts modules in this order once their dependencies are built, so those with the longest tests come first.
+         The profiles add saga-starter/compatibility. -->
     <modules>
         <module>shared-events/registry-client</module>
         <module>shared-events/wire</module>
@@ -33,13 +34,6 @@
         <module>simulation</module>
         <module>saga-starter/bom</module>
         <module>saga-starter/archetype</module>
-        <module>saga-starter/compatibility/boot-4.0</module>
-        <module>saga-starter/compatibility/boot-4.1</module>
-        <module>saga-starter/compatibility/boot-4.2</module>
-        <module>saga-starter/compatibility/idempotency-alone</module>
-        <module>saga-starter/compatibility/messaging-alone</module>
-        <module>examples/bookshop/before</module>
-        <module>examples/bookshop/after</module>
         <module>examples/shop</module>
         <module>local-stack</module>
         <module>local-stack/lab</module>
@@ -119,7 +113,7 @@
         <!-- true: any warning of javac, Error Prone or NullAway fails the build. -->
         <strict>true</strict>
         <!-- false: a file that is not formatted fails the build; "mvn spotless:apply" formats. -->
-        <spotless.check.skip>false</spotless.check.skip>
+        <spotless.check.skip>true</spotless.check.skip>
         <!-- All errors of Error Prone, and those of its warnings that mostly find bugs. -->
         <error-prone.checks>
             -Xep:BigDecimalEquals:WARN
@@ -144,9 +138,13 @@
             -Xep:WaitNotInLoop:WARN
         </error-prone.checks>
         <error-prone>-Xplugin:ErrorProne -XepDisableAllWarnings -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.* ${error-prone.checks}</error-prone>
-        <!-- One javac argument each; -g is the default and stands for no checks. -Pfull and -Pnightly check the tests, too. -->
-        <main.checks>${error-prone} -Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</main.checks>
+        <error-prone.main>${error-prone} -Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone.main>
+        <error-prone.test>${error-prone} -Xep:NullAway:OFF</error-prone.test>
+        <!-- One javac argument each; -g stands for no checks. -Pchecks and -Pfull set them. -->
+        <main.checks>-g</main.checks>
         <test.checks>-g</test.checks>
+        <!-- false: compiles all sources again. Maven would not do that for the checks alone, and they would miss what is up to date. -->
+        <recompile.skip>true</recompile.skip>
         <!-- Bills of materials are slow to build. Only releases and images get them. -->
         <cyclonedx.skip>true</cyclonedx.skip>
         <!-- For JVMs that run for seconds: the optimizing compiler would cost more than it saves. -->
@@ -155,11 +153,17 @@
         <test.agents>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.agents>
         <!-- Verifying the libraries' bytecode slows each Spring context's start. The processes of the system tests still verify it. -->
         <test.jvm>${test.agents} ${short-lived.jvm} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
-        <build.plan>Unit tests, each service on a real PostgreSQL and Kafka, and orders on the running system. Every test: mvn verify -Pfull</build.plan>
-        <!-- Whether the starter is only tried on the newest Spring Boot. -->
-        <compatibility.skip>true</compatibility.skip>
-        <!-- Groups of tests that are left out: -Pfull runs what takes minutes, -Pnightly what takes hours, too. -->
-        <tests.excluded>full | nightly</tests.excluded>
+        <!-- Printed at the start and at the end of the build. -->
+        <build.plan>The quick tier: unit tests, a sample of the simulation, smoke tests, and orders on the running system.</build.plan>
+        <build.left-out>This was the quick tier. It left out:
+- the format check, Error Prone and NullAway:  mvn verify -Pchecks  (minutes; JAVA_HOME must be a JDK 21 or newer)
+- most integration and system tests, most of the simulation, slow unit tests, and the compatibility modules:  mvn verify -Pfull  (about an hour)</build.left-out>
+        <!-- The tests that run, as JUnit tag expressions. Only those with the tag "smoke" are admitted beside the unit tests. -->
+        <unit.tags>!full &amp; !nightly</unit.tags>
+        <simulation.tags>smoke</simulation.tags>
+        <integration.tags>smoke &amp; !full &amp; !nightly</integration.tags>
+        <!-- false: assembles the unpacked release, which DemoIT runs. -->
+        <distribution.skip>true</distribution.skip>
         <!-- Whether the log names test classes that pass. -->
         <tests.listed>false</tests.listed>
         <!-- Ends a test that hangs, and prints the stacks of all threads. -->
@@ -491,6 +495,11 @@
                         <parameters>true</parameters>
                         <failOnWarning>${strict}</failOnWarning>
                         <showWarnings>true</showWarnings>
+                        <!-- For the javac that is forked when Maven runs on Java 17. Otherwise .mvn/jvm.config applies. -->
+                        <compilerArgs>
+                            <arg>-J-XX:TieredStopAtLevel=1</arg>
+                            <arg>-J-XX:+UseSerialGC</arg>
+                        </compilerArgs>
                         <annotationProcessorPaths>
                             <!-- Describes the properties of a module, for IDEs and docs/configuration.md. -->
                             <path>
@@ -507,7 +516,11 @@
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
                         <argLine>${test.jvm}</argLine>
-                        <excludedGroups>${tests.excluded}</excludedGroups>
+                        <!-- Without the default's Test*, which would also run TestServersIT. -->
+                        <includes>
+                            <include>**/*Test.java</include>
+                        </includes>
+                        <groups>${unit.tags}</groups>
                         <printSummary>${tests.listed}</printSummary>
                         <!-- The default order is that of the file system, and differs between machines. -->
                         <runOrder>alphabetical</runOrder>
@@ -525,7 +538,7 @@
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
                         <argLine>${test.jvm}</argLine>
-                        <excludedGroups>${tests.excluded}</excludedGroups>
+                        <groups>${integration.tags}</groups>
                         <printSummary>${tests.listed}</printSummary>
                         <runOrder>alphabetical</runOrder>
                         <trimStackTrace>false</trimStackTrace>
@@ -685,11 +698,30 @@
         </pluginManagement>
         <plugins>
             <plugin>
-                <!-- The launcher and the release archive find jars by pattern, so those of another version must not stay. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-clean-plugin</artifactId>
                 <executions>
                     <execution>
+                        <id>recompile</id>
+                        <phase>initialize</phase>
+                        <goals>
+                            <goal>clean</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${recompile.skip}</skip>
+                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                            <filesets>
+                                <fileset>
+                                    <directory>${project.build.directory}/maven-status</directory>
+                                    <includes>
+                                        <include>**/inputFiles.lst</include>
+                                    </includes>
+                                </fileset>
+                            </filesets>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- The launcher and the release archive find jars by pattern, so those of another version must not stay. -->
                         <id>other-versions</id>
                         <phase>prepare-package</phase>
                         <goals>
@@ -800,16 +832,6 @@
 
     <profiles>
         <profile>
-            <!-- The formatter uses the parser of Maven's own Java, which must know the syntax of Java 21. -->
-            <id>formatter-needs-java-21</id>
-            <activation>
-                <jdk>[,21)</jdk>
-            </activation>
-            <properties>
-                <spotless.check.skip>true</spotless.check.skip>
-            </properties>
-        </profile>
-        <profile>
             <!-- -Dquick: only what is needed to run. No tests, no formatter, no Error Prone. -->
             <id>quick</id>
             <activation>
@@ -819,33 +841,134 @@
             </activation>
             <properties>
                 <build.plan>Only what is needed to run: no tests, no checks.</build.plan>
+                <build.left-out>Left out: all tests and checks. Run them with: mvn verify -Pfull</build.left-out>
                 <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
             </properties>
         </profile>
         <profile>
-            <!-- -Pfull: every test that .ci/run runs. -->
-            <id>full</id>
+            <!-- -Dtest=NAME: a test that is named runs although the quick tier leaves it out. -->
+            <id>named-unit-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <modules>
+                <module>saga-starter/compatibility</module>
+            </modules>
             <properties>
-                <build.plan>Every test except the nightly ones: about 70 minutes on 2 cores.</build.plan>
-                <tests.excluded>nightly</tests.excluded>
-                <test.module.limit.seconds>4800</test.module.limit.seconds>
-                <compatibility.skip>false</compatibility.skip>
-                <test.checks>${error-prone} -Xep:NullAway:OFF</test.checks>
-                <tests.listed>true</tests.listed>
+                <build.plan>Selected tests.</build.plan>
+                <build.left-out>Left out: the static checks, and the slower tests that were not named. Run them with: mvn verify -Pfull</build.left-out>
+                <unit.tags>!nightly</unit.tags>
+                <simulation.tags>!nightly</simulation.tags>
             </properties>
         </profile>
         <profile>
-            <!-- -Pnightly: these, and those that take hours. -->
+            <!-- -Dit.test=NAME: the same. -->
+            <id>named-integration-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <modules>
+                <module>saga-starter/compatibility</module>
+            </modules>
+            <properties>
+                <build.plan>Selected tests.</build.plan>
+                <build.left-out>Left out: the static checks, and the slower tests that were not named. Run them with: mvn verify -Pfull</build.left-out>
+                <integration.tags>!nightly</integration.tags>
+                <distribution.skip>false</distribution.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- -Pchecks: the format and the static checks, without tests. -->
+            <id>checks</id>
+            <modules>
+                <module>saga-starter/compatibility</module>
+            </modules>
+            <properties>
+                <build.plan>The format, Error Prone and NullAway, without tests.</build.plan>
+                <build.left-out>Left out: all tests. Run the quick ones with: mvn verify</build.left-out>
+                <skipTests>true</skipTests>
+                <skipITs>true</skipITs>
+                <spotless.check.skip>false</spotless.check.skip>
+                <main.checks>${error-prone.main}</main.checks>
+                <test.checks>${error-prone.test}</test.checks>
+                <recompile.skip>false</recompile.skip>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>formatter-can-run</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireJavaVersion>
+                                            <version>[21,)</version>
+                                            <message>The format check needs Maven itself on Java 21 or newer. Set JAVA_HOME to such a JDK.</message>
+                                        </requireJavaVersion>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- -Pfull: every check and test that .ci/run runs. -->
+            <id>full</id>
+            <modules>
+                <module>saga-starter/compatibility</module>
+            </modules>
+            <properties>
+                <build.plan>Every check and test except the nightly ones: about an hour on 2 cores.</build.plan>
+                <build.left-out>Left out: the nightly tests, and the format check if Maven runs on Java 17. Run those tests with: mvn verify -Pnightly</build.left-out>
+                <unit.tags>!nightly</unit.tags>
+                <simulation.tags>!nightly</simulation.tags>
+                <integration.tags>!nightly</integration.tags>
+                <tests.listed>true</tests.listed>
+                <test.module.limit.seconds>4800</test.module.limit.seconds>
+                <distribution.skip>false</distribution.skip>
+                <spotless.check.skip>false</spotless.check.skip>
+                <main.checks>${error-prone.main}</main.checks>
+                <test.checks>${error-prone.test}</test.checks>
+                <recompile.skip>false</recompile.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- -Pnightly: the tests of -Pfull, and those that take hours. -->
             <id>nightly</id>
+            <modules>
+                <module>saga-starter/compatibility</module>
+            </modules>
             <properties>
                 <build.plan>Every test there is: some hours, and 12 GB of memory.</build.plan>
-                <tests.excluded>none</tests.excluded>
-                <compatibility.skip>false</compatibility.skip>
-                <test.checks>${error-prone} -Xep:NullAway:OFF</test.checks>
+                <build.left-out>Left out: the format check, Error Prone and NullAway. Run them with: mvn verify -Pchecks</build.left-out>
+                <unit.tags/>
+                <simulation.tags/>
+                <integration.tags/>
                 <tests.listed>true</tests.listed>
                 <test.limit>6 h</test.limit>
                 <test.module.limit.seconds>43200</test.module.limit.seconds>
+                <distribution.skip>false</distribution.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The formatter uses the parser of Maven's own Java, which must know the syntax of Java 21. This overrides the profiles above. -->
+            <id>formatter-needs-java-21</id>
+            <activation>
+                <jdk>[,21)</jdk>
+            </activation>
+            <properties>
+                <spotless.check.skip>true</spotless.check.skip>
             </properties>
         </profile>
         <profile>
@@ -853,6 +976,7 @@
             <id>release</id>
             <properties>
                 <cyclonedx.skip>false</cyclonedx.skip>
+                <distribution.skip>false</distribution.skip>
             </properties>
             <build>
                 <plugins>
@@ -916,8 +1040,8 @@
             </build>
         </profile>
         <profile>
-            <!-- Everything else: all of javac's lint, and Error Prone with NullAway over what is not generated. -->
-            <id>checks</id>
+            <!-- Without -Dquick: all of javac's lint, and what Error Prone needs if a profile turns it on. -->
+            <id>lint</id>
             <activation>
                 <property>
                     <name>!quick</name>
@@ -930,16 +1054,14 @@
                             <groupId>org.apache.maven.plugins</groupId>
                             <artifactId>maven-compiler-plugin</artifactId>
                             <configuration>
-                                <compilerArgs>
+                                <compilerArgs combine.children="append">
                                     <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
                                     <arg>-Xmaxwarns</arg>
                                     <arg>1000</arg>
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
                                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                    <!-- For the javac that is forked when Maven runs on Java 17. Otherwise .mvn/jvm.config applies. -->
-                                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                                    <arg>-J-XX:+UseSerialGC</arg>
+                                    <!-- For Error Prone in a forked javac. -->
                                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
@@ -999,19 +1121,12 @@
                 <!-- No programs, only what the tests of the documents need. -->
                 <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
                 <strict>false</strict>
-                <main.checks>-g</main.checks>
+                <unit.tags>!nightly</unit.tags>
+                <simulation.tags>!nightly</simulation.tags>
             </properties>
             <build>
                 <pluginManagement>
                     <plugins>
-                        <plugin>
-                            <!-- Compiles without the profile "checks", which is above for this. -->
-                            <groupId>org.apache.maven.plugins</groupId>
-                            <artifactId>maven-compiler-plugin</artifactId>
-                            <configuration>
-                                <compilerArgs combine.self="override"/>
-                            </configuration>
-                        </plugin>
                         <plugin>
                             <groupId>org.apache.maven.plugins</groupId>
                             <artifactId>maven-surefire-plugin</artifactId>

@@ -14,6 +14,10 @@
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
         <programs>${project.build.directory}/programs</programs>
+        <maven.antrun.skip>${distribution.skip}</maven.antrun.skip>
+        <mdep.skip>${distribution.skip}</mdep.skip>
+        <license.skipAddThirdParty>${distribution.skip}</license.skipAddThirdParty>
+        <assembly.skipAssembly>${distribution.skip}</assembly.skipAssembly>
     </properties>
 
     <!-- What the release runs: for the order of the build, and for the notices. -->
@@ -174,16 +178,6 @@
     </build>
 
     <profiles>
-        <profile>
-            <!-- That profile builds no programs. -->
-            <id>docs</id>
-            <properties>
-                <maven.antrun.skip>true</maven.antrun.skip>
-                <mdep.skip>true</mdep.skip>
-                <license.skipAddThirdParty>true</license.skipAddThirdParty>
-                <assembly.skipAssembly>true</assembly.skipAssembly>
-            </properties>
-        </profile>
         <profile>
             <id>release</id>
             <build>

@@ -60,6 +60,7 @@
                 <configuration>
                     <!-- Tens of millions of worlds. -->
                     <argLine>${test.agents} -Xmx${simulation.heap}</argLine>
+                    <groups>${simulation.tags}</groups>
                 </configuration>
             </plugin>
         </plugins>

@@ -12,7 +12,6 @@
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <skipITs>${compatibility.skip}</skipITs>
         <spring-boot.version>${spring-boot-4.0.version}</spring-boot.version>
         <kafka.version>${spring-boot-4.0.kafka.version}</kafka.version>
     </properties>

@@ -12,7 +12,6 @@
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <skipITs>${compatibility.skip}</skipITs>
         <spring-boot.version>${spring-boot-4.1.version}</spring-boot.version>
         <kafka.version>${spring-boot-4.1.kafka.version}</kafka.version>
     </properties>

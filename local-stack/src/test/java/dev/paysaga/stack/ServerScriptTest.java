@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ./paysaga} on a server, with a simulated Docker that records its calls. */
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class ServerScriptTest {
 
     private static final String DOCKER = """
@@ -334,8 +336,12 @@ class ServerScriptTest {
     private Result run(String arguments) throws Exception {
         Path calls = Files.writeString(folder.resolve("calls"), "");
         Path errors = folder.resolve("errors");
-        var command = new ArrayList<>(
-                List.of("/bin/bash", Path.of("../paysaga").toAbsolutePath().toString()));
+        // Under nohup, the script would inherit an ignored SIGHUP, which bash cannot trap.
+        var command = new ArrayList<>(List.of(
+                "env",
+                "--default-signal=HUP",
+                "/bin/bash",
+                Path.of("../paysaga").toAbsolutePath().toString()));
         command.addAll(List.of(arguments.split(" ", -1)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors.toFile());

@@ -1,8 +1,10 @@
 package dev.paysaga.notification;
 
 import dev.paysaga.testkit.api.ApiContract;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class NotificationApiDocumentTest {
 
     @Test

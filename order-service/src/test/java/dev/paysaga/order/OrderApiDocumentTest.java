@@ -1,8 +1,10 @@
 package dev.paysaga.order;
 
 import dev.paysaga.testkit.api.ApiContract;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class OrderApiDocumentTest {
 
     @Test

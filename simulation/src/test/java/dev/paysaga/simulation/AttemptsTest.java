@@ -57,6 +57,7 @@ class AttemptsTest {
     }
 
     @Test
+    @Tag("smoke")
     void random_walks_through_three_attempts_with_all_options_find_no_violation() {
         holds(Explorer.walk(
                 ANY_METHOD

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.reconciliation.ConsumerGroups;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reconciliation keeps its own list of consumers, which must not drift from the services' handlers. */
+@Tag("smoke")
 class ConsumerGroupsTest {
 
     /** Reconciliation does not check the topics that other systems write to. */

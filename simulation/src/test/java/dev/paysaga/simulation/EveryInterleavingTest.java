@@ -62,6 +62,7 @@ class EveryInterleavingTest {
     private static final Logger log = LoggerFactory.getLogger(EveryInterleavingTest.class);
 
     @Test
+    @Tag("smoke")
     void one_order_with_cancels_refunds_and_a_blocked_payer_can_always_settle() {
         settles(ONE.canceled().refunds(2).restocked().blocked());
     }
@@ -227,6 +228,7 @@ class EveryInterleavingTest {
     }
 
     @Test
+    @Tag("smoke")
     void a_card_order_whose_merchant_is_blocked() {
         settles(CARD.refunds(1).merchantBlocked().and(DASHBOARD_CAPTURE));
     }

@@ -11,12 +11,13 @@ import dev.paysaga.stack.client.Merchant;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Orders cross the real processes in every {@code mvn verify}. This is the only class on the shared stack without the tag "full". */
+/** Orders cross the real processes in every {@code mvn verify}. */
+@Tag("smoke")
+@OnSharedStack
 @Order(SharedStack.FIRST)
-@ExtendWith(SharedStack.class)
 final class MainJobIT {
 
     private static final long DEPOSIT = 1_000;

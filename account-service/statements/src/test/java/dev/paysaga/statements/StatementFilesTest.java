@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class StatementFilesTest {
     }
 
     @Test
+    @Tag("full")
     void the_limits_hold_for_all_entries_together_whatever_size_they_state() throws IOException {
         String half = "%PDF" + " ".repeat(StatementReader.MAX_BYTES / 2);
         String statements = ":60F:C251229EUR0,\n:62F:C251229EUR0,\n".repeat(Quota.MAX_ITEMS / 2 + 1);

@@ -17,6 +17,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,11 +50,13 @@ class StatementReaderTest {
     }
 
     @Test
+    @Tag("full")
     void too_many_entries_are_refused() {
         assertRefused(":60F:C251229EUR0,\n:62F:C251229EUR0,\n".repeat(Quota.MAX_ITEMS + 1), "more than 100000 entries");
     }
 
     @Test
+    @Tag("full")
     void too_much_text_is_refused() {
         String entry = ":61:251229C0,NTRFNONREF\n:86:" + "x".repeat(50_000) + "\n";
 

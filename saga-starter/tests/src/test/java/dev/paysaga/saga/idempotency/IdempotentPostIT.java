@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Idempotency-Key layer, with two replicas on one PostgreSQL. */
+@Tag("smoke")
 final class IdempotentPostIT {
 
     private static final String PATH = "/v1/tills/1/bookings";
@@ -337,6 +338,7 @@ final class IdempotentPostIT {
 
     /** No request gets a server error, and a refused one has written nothing. */
     @Test
+    @Tag("full")
     void mutated_requests_never_get_a_server_error() throws Exception {
         sendMutated(400);
     }
