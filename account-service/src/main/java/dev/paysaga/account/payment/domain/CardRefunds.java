@@ -83,8 +83,8 @@ final class CardRefunds {
         } else if (refund.amount() > change.captured()) {
             change.put(refund.exceedsCaptured());
         } else {
-            // RefundLimits checks the sum after an inquiry. After a restore, the refunds here may be stale and this one
-            // paid.
+            // RefundLimits checks the sum after an inquiry. After a restore, the refunds here may be stale, and this
+            // one may already be paid.
             change.put(refund);
             change.put(change.card().promises().withLimit(refund.refundNo(), event.getMostReturned()));
             change.plan(CardCall.Kind.REFUND, refund.refundNo(), refund.amount(), context.at());

@@ -55,8 +55,7 @@ final class PublishedCardWorkOrders {
         var resolution = new AccountWorkOrder.Resolution(event.getAction(), event.getActor(), null);
         if (id.equals(mismatchId(change.card().mismatches(), change))) {
             // An operator's acceptance is not restored: it would turn refunds whose requests are still to be processed
-            // into outside
-            // refunds. If the state still does not fit, the next inquiry opens another work order.
+            // into outside refunds. If the state still does not fit, the next inquiry opens another work order.
             if (!change.has(Card.Fact.MISMATCH_WRITTEN_OFF) && change.has(Card.Fact.MISMATCH)) {
                 change.remove(Card.Fact.MISMATCH);
                 change.put(workOrder(id, Kind.PROVIDER_MISMATCH, "", change).resolved(resolution));
