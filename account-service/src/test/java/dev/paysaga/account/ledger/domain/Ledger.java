@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /** Adds up transfers one by one: a simple second implementation that tests compare with the real one. */
@@ -29,40 +30,43 @@ public final class Ledger {
         }
     }
 
-    /**
-     * The balances of all accounts named by these transfers, by key.
-     *
-     * @throws IllegalStateException if a transfer is there twice, or a hold is ended twice or was never made
-     */
+    private final Map<String, Balance> balances = new HashMap<>();
+    private final Set<UUID> ids = new HashSet<>();
+    private final Set<UUID> openHolds = new HashSet<>();
+
+    /** The balances of all accounts named by these transfers, by key. It checks them as {@link #add} does. */
     public static Map<String, Balance> balances(Collection<Transfer> transfers) {
-        var balances = new HashMap<String, Balance>();
-        var ids = new HashSet<UUID>();
-        var openHolds = new HashSet<UUID>();
-        for (Transfer transfer : transfers) {
-            if (!ids.add(transfer.id())) {
-                throw new IllegalStateException("the ledger has this transfer twice: " + transfer);
-            }
-            BigInteger amount = BigInteger.valueOf(transfer.amount());
-            Balance debit = balances.getOrDefault(transfer.debitAccount(), Balance.ZERO);
-            Balance credit = balances.getOrDefault(transfer.creditAccount(), Balance.ZERO);
-            if (transfer.kind() == Transfer.Kind.HOLD) {
-                openHolds.add(transfer.id());
-                debit = debit.hold(amount);
-            } else if (transfer.pendingOf() != null) {
-                if (!openHolds.remove(transfer.pendingOf())) {
-                    throw new IllegalStateException("this transfer ends no open hold: " + transfer);
-                }
-                debit = debit.hold(amount.negate());
-            }
-            if (transfer.kind().movesMoney()) {
-                debit = debit.post(amount.negate());
-                credit = credit.post(amount);
-            }
-            balances.put(transfer.debitAccount(), debit);
-            balances.put(transfer.creditAccount(), credit);
-        }
-        return balances;
+        var ledger = new Ledger();
+        transfers.forEach(ledger::add);
+        return ledger.balances;
     }
 
-    private Ledger() {}
+    public Balance balance(String account) {
+        return balances.getOrDefault(account, Balance.ZERO);
+    }
+
+    /** @throws IllegalStateException if a transfer is there twice, or a hold is ended twice or was never made */
+    public void add(Transfer transfer) {
+        if (!ids.add(transfer.id())) {
+            throw new IllegalStateException("the ledger has this transfer twice: " + transfer);
+        }
+        BigInteger amount = BigInteger.valueOf(transfer.amount());
+        Balance debit = balance(transfer.debitAccount());
+        Balance credit = balance(transfer.creditAccount());
+        if (transfer.kind() == Transfer.Kind.HOLD) {
+            openHolds.add(transfer.id());
+            debit = debit.hold(amount);
+        } else if (transfer.pendingOf() != null) {
+            if (!openHolds.remove(transfer.pendingOf())) {
+                throw new IllegalStateException("this transfer ends no open hold: " + transfer);
+            }
+            debit = debit.hold(amount.negate());
+        }
+        if (transfer.kind().movesMoney()) {
+            debit = debit.post(amount.negate());
+            credit = credit.post(amount);
+        }
+        balances.put(transfer.debitAccount(), debit);
+        balances.put(transfer.creditAccount(), credit);
+    }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random events in random order: every balance is the sum of its transfers, and the ledger sums to zero. */
+/** Random events in random order: every balance is the sum of its transfers, and no money is created or lost. */
 class LedgerTest {
 
     private static final int STEPS = 8_000;
@@ -49,11 +49,15 @@ class LedgerTest {
     private static final String[] WALLETS = {"m/ann", "m/bob", "m/eve"};
     private static final String[] ACTIONS = {"RETRY", "PAY_OUT", "RETURN", "RESEND"};
 
-    private final List<Transfer> ledger = new ArrayList<>();
+    private final List<Transfer> transfers = new ArrayList<>();
+    private final Ledger ledger = new Ledger();
     private final Map<String, Account> accounts = new HashMap<>();
     private final Map<UUID, Payment> payments = new HashMap<>();
     private final Map<UUID, AccountWorkOrder> workOrders = new HashMap<>();
     private int deposits;
+
+    /** What operators' postings about differences have added to the merchant's account. */
+    private long merchantAdjustments;
 
     @Tag("nightly")
     @ParameterizedTest(name = "seed {0}")
@@ -74,11 +78,11 @@ class LedgerTest {
             step(step, random);
             check();
         }
-        assertThat(ledger.stream().map(Transfer::kind).distinct())
+        assertThat(transfers.stream().map(Transfer::kind).distinct())
                 .as("every kind of transfer without a provider was seen")
                 .hasSameElementsAs(EnumSet.range(Transfer.Kind.DEPOSIT, Transfer.Kind.ADJUSTMENT));
         settle();
-        assertThat(Ledger.balances(ledger).get(Account.suspense("JPY")).posted())
+        assertThat(posted(Account.suspense("JPY")))
                 .as("resolving every work order empties suspense")
                 .isZero();
     }
@@ -128,7 +132,7 @@ class LedgerTest {
     private void deposit(String key, long amount) {
         Account account = Objects.requireNonNull(accounts.get(key));
         if (account.creditRefusal(amount) == null) {
-            ledger.add(Transfer.deposit(account, "d" + deposits++, amount));
+            append(List.of(Transfer.deposit(account, "d" + deposits++, amount)));
             accounts.put(key, account.credit(amount));
         }
     }
@@ -158,15 +162,11 @@ class LedgerTest {
         Account account = Objects.requireNonNull(accounts.get(key));
         return account.kind() == Kind.WALLET
                 ? AdjustableAccount.of(account)
-                : AdjustableAccount.of(
-                        account,
-                        Ledger.balances(ledger)
-                                .getOrDefault(key, Ledger.Balance.ZERO)
-                                .posted());
+                : AdjustableAccount.of(account, ledger.balance(key).posted());
     }
 
     private AdjustableAccount origin(AccountWorkOrder workOrder) {
-        return ledger.stream()
+        return transfers.stream()
                 .filter(transfer -> transfer.kind() == Transfer.Kind.ADJUSTMENT
                         && workOrder.id().equals(transfer.workOrderId()))
                 .map(transfer -> adjustable(
@@ -188,7 +188,9 @@ class LedgerTest {
         if (adjusted != null && adjusted.account().kind() == Kind.WALLET) {
             accounts.put(adjusted.account().key(), adjusted.account());
         }
-        ledger.addAll(decision.transfers());
+        long before = posted("m/t");
+        append(decision.transfers());
+        merchantAdjustments += posted("m/t") - before;
         decision.workOrders().forEach(workOrder -> workOrders.put(workOrder.id(), workOrder));
     }
 
@@ -210,12 +212,16 @@ class LedgerTest {
         } catch (ImpossibleTransition impossible) {
             return; // changes nothing
         }
-        payments.put(decision.payment().orderId(), decision.payment());
+        Payment payment = decision.payment();
+        assertThat(payment.refundedAmount())
+                .isLessThanOrEqualTo(
+                        payment.terms() == null ? 0 : payment.terms().amount());
+        payments.put(payment.orderId(), payment);
         Account payer = decision.accounts().payer();
         if (payer != null) {
             accounts.put(payer.key(), payer);
         }
-        ledger.addAll(decision.transfers());
+        append(decision.transfers());
         decision.workOrders().forEach(workOrder -> workOrders.put(workOrder.id(), workOrder));
     }
 
@@ -227,29 +233,59 @@ class LedgerTest {
         check();
     }
 
+    private void append(List<Transfer> decided) {
+        decided.forEach(ledger::add); // also checks that ids are unique and holds end once
+        transfers.addAll(decided);
+    }
+
+    private long posted(String account) {
+        return ledger.balance(account).posted().longValueExact();
+    }
+
     private void check() {
-        var balances = Ledger.balances(ledger); // also checks that ids are unique and holds end once
-        accounts.values().stream()
-                .filter(account -> account.kind() == Kind.WALLET)
-                .forEach(wallet -> {
-                    var balance = balances.getOrDefault(wallet.key(), Ledger.Balance.ZERO);
-                    assertThat(balance.posted()).as(wallet.key()).isEqualTo(BigInteger.valueOf(wallet.posted()));
-                    assertThat(balance.held()).as(wallet.key()).isEqualTo(BigInteger.valueOf(wallet.held()));
-                });
-        assertThat(balances.values().stream().map(Ledger.Balance::posted).reduce(BigInteger.ZERO, BigInteger::add))
-                .as("the ledger sums to zero")
-                .isZero();
-        assertThat(balances.getOrDefault(Account.suspense("JPY"), Ledger.Balance.ZERO)
-                        .posted())
+        long inWallets = 0;
+        for (String key : WALLETS) {
+            Account wallet = Objects.requireNonNull(accounts.get(key));
+            assertThat(posted(key)).as(key).isEqualTo(wallet.posted());
+            assertThat(ledger.balance(key).held()).as(key).isEqualTo(BigInteger.valueOf(wallet.held()));
+            inWallets += wallet.posted();
+        }
+        long suspended = workOrders.values().stream()
+                .filter(AccountWorkOrder::isOpen)
+                .mapToLong(AccountWorkOrder::suspended)
+                .sum();
+        assertThat(posted(Account.suspense("JPY")))
                 .as("suspense is the sum of the open work orders")
-                .isEqualTo(BigInteger.valueOf(workOrders.values().stream()
-                        .filter(AccountWorkOrder::isOpen)
-                        .mapToLong(AccountWorkOrder::suspended)
-                        .sum()));
-        payments.values()
-                .forEach(payment -> assertThat(payment.refundedAmount())
-                        .isLessThanOrEqualTo(
-                                payment.terms() == null ? 0 : payment.terms().amount()));
+                .isEqualTo(suspended);
+        // The transfers alone always sum to zero. So the first three terms come from the decided states instead.
+        assertThat(inWallets + suspended + merchantEarnings() + merchantAdjustments + posted(Account.external("JPY")))
+                .as("wallets, work orders, payments and the external account sum to zero")
+                .isZero();
+    }
+
+    /** What the merchant has from its orders, according to their payments and work orders. */
+    private long merchantEarnings() {
+        long earnings = 0;
+        for (Payment payment : payments.values()) {
+            if (payment.status().isCaptured()) {
+                earnings += payment.requireTerms().amount();
+            }
+            for (PaymentRefund refund : payment.refunds()) {
+                if (refund.isPaid() || refund.status() == PaymentRefund.Status.SUSPENDED) {
+                    earnings -= refund.amount();
+                }
+            }
+        }
+        for (AccountWorkOrder workOrder : workOrders.values()) {
+            if (workOrder.kind() == AccountWorkOrder.Kind.CAPTURE_SUSPENDED && !wasRetried(workOrder)) {
+                earnings -= workOrder.suspended();
+            }
+        }
+        return earnings;
+    }
+
+    private static boolean wasRetried(AccountWorkOrder workOrder) {
+        return workOrder.resolution() != null && workOrder.resolution().action().equals("RETRY");
     }
 
     private PaymentAccounts accountsOf(UUID order) {
