@@ -1,6 +1,7 @@
 @import dev.paysaga.console.differences.DifferencePages.Content
 @import dev.paysaga.console.page.Frame
 @import dev.paysaga.console.page.Text
+@import dev.paysaga.reconciliation.Report
 @param Frame frame
 @param Content page
 @template.layout(frame = frame, title = "Differences", content = @`
@@ -46,8 +47,8 @@
 <td data-label="By">${run.requestedBy() == null ? "schedule" : run.requestedBy()}</td>
 <td data-label="Scope">${run.whole() ? "everything" : "changed orders"}</td>
 <td data-label="Finished">@template.part.time(at = run.finishedAt())</td>
-<td data-label="Orders" class="number">${run.counts().getOrDefault("orders", 0L)}</td>
-<td data-label="In flight, skipped" class="number">${run.counts().getOrDefault("orders on their way, not judged", 0L)}</td>
+<td data-label="Orders" class="number">${run.counts().getOrDefault(Report.ORDERS, 0L)}</td>
+<td data-label="In flight, skipped" class="number">${run.counts().getOrDefault(Report.NOT_COMPARED, 0L)}</td>
 <td data-label="Result">@if(run.failure() != null)<span class="state bad">Failed</span><div class="more">${run.failure()}</div>@elseif(run.found() == null)${Text.words(run.status())}@elseif(run.found() == 0)<span class="state good">No differences</span>@else<span class="state warn">${Text.count(run.found(), "difference")}</span>@endif</td>
 </tr>
 @endfor

@@ -76,7 +76,7 @@ final class Findings {
     Report report() {
         var inOrder = new LinkedHashMap<String, Long>();
         inOrder.put(
-                ORDERS,
+                Report.ORDERS,
                 ordersByState.values().stream().mapToLong(Long::longValue).sum());
         ordersByState.forEach((state, count) -> inOrder.put("  " + OrderState.name(state), count));
         for (String name : List.of(
@@ -87,16 +87,11 @@ final class Findings {
                 "distinct events in the topics")) {
             inOrder.put(name, counts.getOrDefault(name, 0L));
         }
-        for (String name : List.of("parked events", "open work orders", NOT_COMPARED)) {
+        for (String name : List.of("parked events", "open work orders", Report.NOT_COMPARED)) {
             if (counts.containsKey(name)) {
                 inOrder.put(name, counts.get(name));
             }
         }
         return new Report(differences, inOrder, inProgress);
     }
-
-    static final String ORDERS = "orders";
-
-    /** Name of the count of orders that are still in progress. It is stored and shown. */
-    static final String NOT_COMPARED = "orders on their way, not judged";
 }

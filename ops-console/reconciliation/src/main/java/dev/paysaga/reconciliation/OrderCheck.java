@@ -69,7 +69,7 @@ final class OrderCheck {
         for (Order order : rows.orders.values()) {
             findings.countOrder(order.state());
             if (order.planned() || inFlight.contains(order.id())) {
-                findings.count(Findings.NOT_COMPARED, 1);
+                findings.count(Report.NOT_COMPARED, 1);
             } else {
                 compare(order);
             }

@@ -16,6 +16,12 @@ import java.util.Set;
  */
 public record Report(List<Difference> differences, Map<String, Long> counts, Set<Instant> inProgress) {
 
+    /** Name of the count of all orders. It is stored and shown. */
+    public static final String ORDERS = "orders";
+
+    /** Name of the count of orders that are still in progress. It is stored and shown. */
+    public static final String NOT_COMPARED = "orders on their way, not judged";
+
     public Report {
         differences = List.copyOf(differences);
         counts = Collections.unmodifiableMap(new LinkedHashMap<>(counts));
@@ -28,11 +34,11 @@ public record Report(List<Difference> differences, Map<String, Long> counts, Set
 
     /** The number of orders that were compared. Without one, a clean report shows nothing about orders. */
     public long comparedOrders() {
-        return counts.getOrDefault(Findings.ORDERS, 0L) - skippedOrders();
+        return counts.getOrDefault(ORDERS, 0L) - skippedOrders();
     }
 
     private long skippedOrders() {
-        return counts.getOrDefault(Findings.NOT_COMPARED, 0L);
+        return counts.getOrDefault(NOT_COMPARED, 0L);
     }
 
     /** The report as printed by {@code ./paysaga reconcile}. */

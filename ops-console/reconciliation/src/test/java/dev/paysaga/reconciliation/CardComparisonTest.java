@@ -193,7 +193,7 @@ class CardComparisonTest {
 
         Report report = world.compare();
 
-        assertThat(report.counts()).doesNotContainKey(Findings.NOT_COMPARED);
+        assertThat(report.counts()).doesNotContainKey(Report.NOT_COMPARED);
         assertThat(report.differences())
                 .extracting(found -> found.rule()
                         + found.subject().replace(CardBooks.ORDER.toString(), "")
