@@ -3,6 +3,7 @@ package dev.example.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.paysaga.saga.web.Caller;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
@@ -29,6 +30,9 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
 
 /** The whole way of a service on the starter, with the Spring Boot that this module is built on. */
 final class SeatsIT {
@@ -70,8 +74,54 @@ final class SeatsIT {
         }
     }
 
+    /** The mode is fixed at the start, and the test above needs the default. So this one has its own, smaller context. */
+    @Test
+    void with_the_applications_transactions_a_request_that_commits_and_then_fails_is_not_run_again() throws Exception {
+        var application = new SpringApplication(SeatsApplication.class, FailingApi.class);
+        application.setDefaultProperties(TestServers.properties("seats"));
+
+        try (ConfigurableApplicationContext service = application.run(
+                "--saga.idempotency.transactions=application",
+                "--saga.relay.enabled=false",
+                "--saga.consumer.enabled=false",
+                "--management.server.port=-1")) {
+            assertThat(post(service, FailingApi.PATH, "seat-1").statusCode()).isEqualTo(500);
+
+            HttpResponse<String> retry = post(service, FailingApi.PATH, "seat-1");
+
+            assertThat(retry.statusCode()).as(retry.body()).isEqualTo(500);
+            assertThat(retry.body()).contains("already-executed");
+            assertThat(service.getBean(JdbcOperations.class).queryForList("select number from seat", Integer.class))
+                    .containsExactly(12);
+        }
+    }
+
+    /** Takes a seat, which commits, and then fails. */
+    @RestController
+    static final class FailingApi {
+
+        static final String PATH = "/v1/failing-seats";
+
+        private final SeatApi seats;
+
+        FailingApi(SeatApi seats) {
+            this.seats = seats;
+        }
+
+        @PostMapping(PATH)
+        void takeAndFail(@RequestBody SeatApi.Wanted wanted, Caller caller) {
+            seats.take(wanted, caller);
+            throw new IllegalStateException("Failed after the commit, as the test intends");
+        }
+    }
+
     private static HttpResponse<String> take(ConfigurableApplicationContext service, String key) throws Exception {
-        var request = HttpRequest.newBuilder(uri(service, "local.server.port", "/v1/seats"))
+        return post(service, "/v1/seats", key);
+    }
+
+    private static HttpResponse<String> post(ConfigurableApplicationContext service, String path, String key)
+            throws Exception {
+        var request = HttpRequest.newBuilder(uri(service, "local.server.port", path))
                 .header("Authorization", "Bearer " + TestTokens.token("visitor-7", "seats:write"))
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("{\"show\": \"Hamlet\", \"number\": 12}"));

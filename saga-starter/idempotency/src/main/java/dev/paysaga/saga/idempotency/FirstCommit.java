@@ -17,7 +17,11 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 import org.postgresql.jdbc.AutoSave;
 
-/** Adds a mark to this thread's first commit that has written something, on any {@link #watched} connection. */
+/**
+ * Adds a mark to this thread's first commit that has written something, on any {@link #watched} connection.
+ *
+ * <p>A JDBC proxy library would replace only the forwarding of calls, and add a dependency to every application.
+ */
 final class FirstCommit implements AutoCloseable {
 
     private static final ThreadLocal<@Nullable FirstCommit> AWAITED = new ThreadLocal<>();
