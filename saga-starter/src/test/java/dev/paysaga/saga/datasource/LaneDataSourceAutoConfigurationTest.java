@@ -73,11 +73,11 @@ final class LaneDataSourceAutoConfigurationTest {
     void the_former_name_still_excludes_this_configuration() {
         new ApplicationContextRunner()
                 .withUserConfiguration(WholeService.class)
+                .withBean(ServiceContexts.ClosedPools.class)
                 .withPropertyValues(
                         "spring.autoconfigure.exclude=dev.paysaga.saga.inbox.LaneDataSourceAutoConfiguration",
                         "spring.application.name=shop",
                         "spring.datasource.url=jdbc:postgresql://127.0.0.1:1/nowhere",
-                        "spring.datasource.hikari.connection-timeout=250",
                         "spring.flyway.enabled=false",
                         "spring.kafka.bootstrap-servers=127.0.0.1:1",
                         "saga.consumer.enabled=false",

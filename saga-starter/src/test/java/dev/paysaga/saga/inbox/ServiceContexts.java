@@ -9,8 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.sql.DataSource;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -38,10 +40,10 @@ public final class ServiceContexts {
                     JdbcClientAutoConfiguration.class,
                     TransactionAutoConfiguration.class,
                     KafkaAutoConfiguration.class))
+            .withBean(ClosedPools.class)
             .withPropertyValues(
                     "spring.application.name=shop",
                     "spring.datasource.url=jdbc:postgresql://127.0.0.1:1/nowhere",
-                    "spring.datasource.hikari.connection-timeout=250",
                     "spring.kafka.bootstrap-servers=127.0.0.1:1",
                     "saga.schema-registry-url=mock://shop");
 
@@ -49,6 +51,22 @@ public final class ServiceContexts {
     public static final ApplicationContextRunner SERVICE = BARE.withUserConfiguration(Service.class);
 
     private ServiceContexts() {}
+
+    /** Closes each pool before its first use, so that queries fail at once. Hikari sleeps for a second after each refused connection. */
+    public static final class ClosedPools implements BeanPostProcessor {
+
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (bean instanceof DataSource && bean instanceof AutoCloseable pool) {
+                try {
+                    pool.close();
+                } catch (Exception e) {
+                    throw new IllegalStateException("Could not close the pool " + name, e);
+                }
+            }
+            return bean;
+        }
+    }
 
     @Configuration(proxyBeanMethods = false)
     public static class Language {

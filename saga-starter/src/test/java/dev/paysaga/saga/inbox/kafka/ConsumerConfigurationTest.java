@@ -6,10 +6,13 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.ServiceContexts;
 import dev.paysaga.saga.parking.ParkedEvents;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.postgresql.Driver;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 final class ConsumerConfigurationTest {
 
@@ -36,7 +39,8 @@ final class ConsumerConfigurationTest {
 
     @Test
     void health_names_the_reason_when_the_database_refuses() {
-        service.run(context -> {
+        var refusing = new SimpleDriverDataSource(new Driver(), "jdbc:postgresql://127.0.0.1:1/nowhere");
+        service.withBean(DataSource.class, () -> refusing).run(context -> {
             Health health = context.getBean(ConsumerHealth.class).health();
 
             assertThat(health.getStatus()).isEqualTo(Status.DOWN);
