@@ -18,7 +18,6 @@ import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.ImpossibleTransition;
 import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.testkit.SentStatements;
-import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,18 +33,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Polls of events on a real database, also concurrently. Each test has its own merchant. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = "saga.consumer.enabled=false")
-class ReservationsIT {
+class ReservationsIT extends InventoryTestBase {
 
     @Autowired
     private InventoryParticipant participant;
@@ -63,11 +58,6 @@ class ReservationsIT {
     private int port;
 
     private final String merchant = "m-" + UUID.randomUUID();
-
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        TestServers.properties("inventory").forEach((name, value) -> registry.add(name, () -> value));
-    }
 
     @BeforeEach
     void fillShelves() {

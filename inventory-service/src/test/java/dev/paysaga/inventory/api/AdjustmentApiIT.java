@@ -2,7 +2,7 @@ package dev.paysaga.inventory.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.testkit.TestServers;
+import dev.paysaga.inventory.InventoryTestBase;
 import dev.paysaga.testkit.TestTokens;
 import java.util.List;
 import java.util.UUID;
@@ -15,20 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Corrections over HTTP. Each test has its own merchant, with 10 tea, 4 of which are reserved. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = "saga.consumer.enabled=false")
-class AdjustmentApiIT {
+class AdjustmentApiIT extends InventoryTestBase {
 
     @LocalServerPort
     private int port;
@@ -39,11 +35,6 @@ class AdjustmentApiIT {
     private final String merchant = "m-" + UUID.randomUUID();
     private final String token = TestTokens.token(merchant, "stock:write");
     private RestTestClient http;
-
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        TestServers.properties("inventory").forEach((name, value) -> registry.add(name, () -> value));
-    }
 
     @BeforeEach
     void fill_the_shelf() {

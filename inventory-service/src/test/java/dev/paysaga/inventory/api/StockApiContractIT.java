@@ -3,7 +3,7 @@ package dev.paysaga.inventory.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paysaga.testkit.TestServers;
+import dev.paysaga.inventory.InventoryTestBase;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testkit.api.ApiContract;
 import dev.paysaga.testkit.api.HostileClient;
@@ -15,16 +15,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 /** The whole API against its OpenAPI document, and against random and malicious requests. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = "saga.consumer.enabled=false")
-class StockApiContractIT {
+class StockApiContractIT extends InventoryTestBase {
 
     private static final String ADJUSTMENTS = "/v1/stock/adjustments";
     private static final String OPERATORS = "/v1/merchants/{merchantId}/stock";
@@ -42,13 +38,6 @@ class StockApiContractIT {
 
     private final String token = TestTokens.token("m-" + UUID.randomUUID(), "stock:write");
     private HostileClient hostile;
-
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        // The job would change tables while a test compares them.
-        registry.add("inventory.stock-sums", () -> "1d");
-        TestServers.properties("inventory").forEach((name, value) -> registry.add(name, () -> value));
-    }
 
     @BeforeEach
     void connect() throws Exception {

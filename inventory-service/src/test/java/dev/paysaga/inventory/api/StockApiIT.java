@@ -2,7 +2,7 @@ package dev.paysaga.inventory.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.testkit.TestServers;
+import dev.paysaga.inventory.InventoryTestBase;
 import dev.paysaga.testkit.TestTokens;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcOperations;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 
 /** Receipts and shelves over HTTP. Each test has its own merchant. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = "saga.consumer.enabled=false")
-class StockApiIT {
+class StockApiIT extends InventoryTestBase {
 
     @LocalServerPort
     private int port;
@@ -39,11 +35,6 @@ class StockApiIT {
     private final String merchant = "m-" + UUID.randomUUID();
     private final String token = TestTokens.token(merchant, "stock:write");
     private RestTestClient http;
-
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        TestServers.properties("inventory").forEach((name, value) -> registry.add(name, () -> value));
-    }
 
     @BeforeEach
     void connect() {
