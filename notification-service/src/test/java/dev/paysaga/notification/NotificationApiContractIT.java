@@ -3,7 +3,7 @@ package dev.paysaga.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.notification.client.Receiver;
-import dev.paysaga.testkit.TestServers;
+import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testkit.api.ApiContract;
 import dev.paysaga.testkit.api.HostileClient;
@@ -14,18 +14,14 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 /** The service answers as its OpenAPI document says, also to malformed requests. */
-@SpringBootTest(
-        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-        properties = {"saga.consumer.enabled=false", "paysaga.webhooks.allow=127.0.0.0/8"})
-class NotificationApiContractIT {
+class NotificationApiContractIT extends NotificationTestBase {
 
     @LocalServerPort
     private int port;
@@ -33,10 +29,10 @@ class NotificationApiContractIT {
     @Autowired
     private DataSource dataSource;
 
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        TestServers.properties("notification").forEach((name, value) -> registry.add(name, () -> value));
-        registry.add("paysaga.webhooks.key-file", KeyFile::create);
+    /** The job deletes expired secrets, which would change a table while a test compares it. */
+    @BeforeAll
+    static void stopRetention(@Qualifier("webhookRetentionTask") PeriodicTask retention) {
+        retention.stop();
     }
 
     @Test

@@ -14,7 +14,6 @@ import dev.paysaga.events.OrderReviewed;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.testkit.SentStatements;
-import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +23,13 @@ import org.apache.avro.specific.SpecificRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Outcomes of orders are recorded and listed. Every test has an order of its own. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = "saga.consumer.enabled=false")
-class NotificationsIT {
+class NotificationsIT extends NotificationTestBase {
 
     private static final String MERCHANT = "tea-house";
 
@@ -50,11 +45,6 @@ class NotificationsIT {
     private final UUID order = newId();
     private final OrderPaid paid = new OrderPaid(order, MERCHANT, "T-1", "EUR", 1000L, null);
     private RestTestClient http;
-
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        TestServers.properties("notification").forEach((name, value) -> registry.add(name, () -> value));
-    }
 
     @BeforeEach
     void connect() {

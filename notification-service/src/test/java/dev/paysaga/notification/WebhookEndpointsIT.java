@@ -8,7 +8,6 @@ import dev.paysaga.notification.store.HeaderStore;
 import dev.paysaga.notification.store.SecretStore;
 import dev.paysaga.saga.secret.KeyRotation;
 import dev.paysaga.saga.secret.SecretSeal;
-import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
 import java.net.URL;
 import java.nio.file.Files;
@@ -25,14 +24,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -40,15 +36,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The management of endpoints and secrets over HTTP. Every test has a merchant of its own. */
-@SpringBootTest(
-        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-        properties = {
-            "saga.consumer.enabled=false",
-            "paysaga.webhooks.allow=127.0.0.0/8",
-            "saga.ops.approval-limits.EUR=10.00"
-        })
 @ExtendWith(OutputCaptureExtension.class)
-class WebhookEndpointsIT {
+class WebhookEndpointsIT extends NotificationTestBase {
 
     private static final String URL = "{\"url\": \"https://shop.example/hooks\"}";
 
@@ -67,12 +56,6 @@ class WebhookEndpointsIT {
     private final String merchant = "m-" + UUID.randomUUID();
     private final String token = TestTokens.token(merchant, "notifications:write");
     private RestTestClient http;
-
-    @DynamicPropertySource
-    static void servers(DynamicPropertyRegistry registry) {
-        TestServers.properties("notification").forEach((name, value) -> registry.add(name, () -> value));
-        registry.add("paysaga.webhooks.key-file", KeyFile::create);
-    }
 
     @BeforeEach
     void connect() {
