@@ -161,7 +161,7 @@
         <!-- The tests that run, as JUnit tag expressions. Only those with the tag "smoke" are admitted beside the unit tests. -->
         <unit.tags>!full &amp; !nightly</unit.tags>
         <simulation.tags>smoke</simulation.tags>
-        <integration.tags>smoke &amp; !full &amp; !nightly</integration.tags>
+        <integration.tags>smoke</integration.tags>
         <!-- false: assembles the unpacked release, which DemoIT runs. -->
         <distribution.skip>true</distribution.skip>
         <!-- Whether the log names test classes that pass. -->
@@ -499,6 +499,9 @@
                         <compilerArgs>
                             <arg>-J-XX:TieredStopAtLevel=1</arg>
                             <arg>-J-XX:+UseSerialGC</arg>
+                            <arg>-J-XX:MetaspaceSize=256m</arg>
+                            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+                            <arg>-J-XX:-BytecodeVerificationRemote</arg>
                         </compilerArgs>
                         <annotationProcessorPaths>
                             <!-- Describes the properties of a module, for IDEs and docs/configuration.md. -->
@@ -521,6 +524,10 @@
                             <include>**/*Test.java</include>
                         </includes>
                         <groups>${unit.tags}</groups>
+                        <systemPropertyVariables>
+                            <!-- Lets a generated test take a smaller sample in the quick tier. -->
+                            <paysaga.tags>${unit.tags}</paysaga.tags>
+                        </systemPropertyVariables>
                         <printSummary>${tests.listed}</printSummary>
                         <!-- The default order is that of the file system, and differs between machines. -->
                         <runOrder>alphabetical</runOrder>

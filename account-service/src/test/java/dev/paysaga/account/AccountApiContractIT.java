@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DuplicateKeyException;
@@ -61,7 +60,6 @@ class AccountApiContractIT extends AccountTestBase {
     }
 
     @Test
-    @Tag("full")
     void no_request_body_causes_a_server_error_and_a_refused_one_writes_nothing() throws Exception {
         assertThat(hostile.posts())
                 .containsExactly(
@@ -135,7 +133,6 @@ class AccountApiContractIT extends AccountTestBase {
     }
 
     @Test
-    @Tag("full")
     void no_operator_request_causes_a_server_error_and_a_refused_one_writes_nothing() throws Exception {
         String ops = TestTokens.operatorToken("ops");
 

@@ -11,13 +11,11 @@ import java.util.concurrent.Callable;
 import java.util.function.IntConsumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.ContextConfiguration;
 
 /** The busiest paths, concurrently behind PgBouncer in transaction mode. */
-@Tag("full")
 @ContextConfiguration(initializers = PgBouncer.InFrontOfService.class)
 final class PooledAccountIT extends AccountTestBase {
 

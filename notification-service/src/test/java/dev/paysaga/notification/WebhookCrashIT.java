@@ -32,7 +32,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -49,7 +48,6 @@ import org.springframework.test.context.DynamicPropertySource;
             "paysaga.webhooks.sending=false",
             "paysaga.webhooks.allow=127.0.0.0/8"
         })
-@Tag("full")
 class WebhookCrashIT {
 
     private static final int ORDERS = 20;

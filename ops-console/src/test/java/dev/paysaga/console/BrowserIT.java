@@ -9,7 +9,6 @@ import dev.paysaga.testkit.browser.Browser.Theme;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,6 @@ import org.openqa.selenium.interactions.Actions;
 
 /** What people do with the pages in a browser, with the keyboard alone. */
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
-@Tag("full")
 class BrowserIT extends PagesInBrowser {
 
     @Test

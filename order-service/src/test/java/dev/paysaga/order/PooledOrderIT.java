@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.ContextConfiguration;
 
 /** The busiest paths, concurrently behind PgBouncer in transaction mode. */
-@Tag("full")
 @ContextConfiguration(initializers = PgBouncer.InFrontOfService.class)
 final class PooledOrderIT extends OrderTestBase {
 

@@ -12,11 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A key from the command line, used at the base URL. It waits for the caches to end. */
-@Tag("full")
 @OnSharedStack
 class ApiKeyFlowIT {
 

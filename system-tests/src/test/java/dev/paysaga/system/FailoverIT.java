@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Promotes asynchronous standbys that lack commits whose events are already published. Each test has its own merchant. */
-@Tag("full")
 @SecondLane
 class FailoverIT {
 

@@ -30,7 +30,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import tools.jackson.databind.json.JsonMapper;
@@ -93,7 +92,6 @@ class TracingIT {
     /** Last, because card deadlines are suspended for a minute after order-service restarts. */
     @Test
     @Order(Integer.MAX_VALUE)
-    @Tag("full")
     void a_card_order_is_one_connected_trace_although_its_relay_is_killed_before_kafka_acknowledges() {
         Caller caller = Caller.next();
         String order = Merchant.cardOrder(
@@ -168,7 +166,6 @@ class TracingIT {
     }
 
     @Test
-    @Tag("full")
     void a_timeout_continues_the_trace_of_its_order() {
         Caller caller = Caller.next();
         String order = Merchant.cardOrder(

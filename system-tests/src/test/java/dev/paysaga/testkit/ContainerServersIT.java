@@ -9,13 +9,11 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Covers the testkit's containers in builds whose other tests use embedded servers. */
-@Tag("full")
 @SecondLane
 @ExtendWith(DockerEngine.class)
 final class ContainerServersIT {

@@ -19,14 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 
 /** Card payments through the real adapter: what reaches the ledger, the outbox and the statement. */
-@Tag("smoke")
 class CardPaymentsIT extends CardTestBase {
 
     @Test

@@ -12,7 +12,6 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -61,7 +60,6 @@ class StockApiContractIT extends InventoryTestBase {
     }
 
     @Test
-    @Tag("full")
     void no_request_body_causes_a_server_error_and_refused_requests_write_nothing() throws Exception {
         assertThat(hostile.posts())
                 .containsExactly(

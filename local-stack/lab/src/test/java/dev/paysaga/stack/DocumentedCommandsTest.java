@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each {@code paysaga} command in the documentation exists, with its options. */
+@Tag("full")
 class DocumentedCommandsTest {
 
     private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();

@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -123,7 +122,6 @@ class ConsoleApiContractIT {
     }
 
     @Test
-    @Tag("full")
     void invalid_requests_are_refused_and_write_nothing() throws Exception {
         String ops = TestTokens.operatorToken("ops");
 

@@ -14,7 +14,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,6 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
 /** The upload, which needs a script, and the accessibility of the finance pages. */
-@Tag("full")
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class FinanceBrowserIT extends LedgerServer {
 

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +51,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Named operators in Chromium with a virtual authenticator, behind a proxy that terminates TLS. */
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
-@Tag("full")
 class PasskeysIT extends PagesServer {
 
     private static final String URL = TlsProxy.INSTANCE.url();

@@ -28,7 +28,6 @@ import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -91,7 +90,6 @@ class OrderApiContractIT {
     }
 
     @Test
-    @Tag("full")
     void no_body_sent_to_any_post_causes_a_5xx_and_refused_ones_write_nothing() throws Exception {
         assertThat(hostile.posts())
                 .containsExactly(
@@ -131,7 +129,6 @@ class OrderApiContractIT {
     }
 
     @Test
-    @Tag("full")
     void no_body_sent_by_an_operator_causes_a_5xx_and_refused_ones_write_nothing() throws Exception {
         String ops = TestTokens.operatorToken("ops");
 

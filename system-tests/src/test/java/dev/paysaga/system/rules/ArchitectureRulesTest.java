@@ -9,10 +9,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each rule of {@link ArchitectureTest} can fail: test classes of this module in the packages of others break all of them. */
+@Tag("full")
 final class ArchitectureRulesTest {
 
     private static final JavaClasses VIOLATIONS = new ClassFileImporter()

@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -58,6 +59,7 @@ import org.springframework.web.bind.annotation.RestController;
  * <p>{@link ArchitectureRulesTest} checks that each rule can fail.
  */
 @AnalyzeClasses(packages = "dev.paysaga", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("full")
 final class ArchitectureTest {
 
     private static final List<String> SERVICES = List.of("order", "inventory", "account", "notification");

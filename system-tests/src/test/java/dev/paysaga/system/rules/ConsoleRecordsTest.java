@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import dev.paysaga.account.payment.CardSettings;
 import dev.paysaga.events.CaptureRequested;
@@ -41,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  * would show as 0 or blank. This test compares each record with what the services of this build send.
  */
 @AnalyzeClasses(packages = "dev.paysaga", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("full")
 final class ConsoleRecordsTest {
 
     private static final Set<String> NOT_FROM_A_SERVICE = Set.of(

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Code that was written for a release's {@link PublicApi} links and compiles with this build. japicmp compares the jars. */
-@Tag("full")
 @SecondLane
 final class PublicApiIT {
 

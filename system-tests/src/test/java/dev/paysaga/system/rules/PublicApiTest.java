@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@link PublicApiIT} finds the incompatible changes that keep a name, such as a class made final.
  */
+@Tag("full")
 final class PublicApiTest {
 
     @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * No code changes its database session beyond the end of a transaction. Behind a pooler in transaction mode, the change would apply to
  * another client. Exempt are the relay, which has sessions of its own, and the classes that guard against such changes.
  */
+@Tag("full")
 final class SessionStateTest {
 
     private static final List<String> MODULES = List.of(

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Imports generated months and compares with the truth. {@code -Dpaysaga.months=10000} runs more of them. */
 class GeneratedBankTest {
 
-    private static final int MONTHS = Integer.getInteger("paysaga.months", 300);
+    private static final int MONTHS = Integer.getInteger("paysaga.months", isQuickTier() ? 30 : 300);
     private static final Source BANK = new Source(
             "main",
             Source.Type.BANK,
@@ -83,6 +83,10 @@ class GeneratedBankTest {
     }
 
     /** The further seeds have rare orders of equal lines. */
+    private static boolean isQuickTier() {
+        return System.getProperty("paysaga.tags", "").contains("!full");
+    }
+
     private static void eachMonth(Consumer<Month> check) {
         for (int seed : IntStream.concat(IntStream.range(0, MONTHS), IntStream.of(2597, 5536, 5998))
                 .toArray()) {

@@ -7,7 +7,6 @@ import dev.example.bookshop.Submission.Result;
 import dev.paysaga.testkit.PostgresServer;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.web.bind.annotation.PostMapping;
 
 /** With {@code saga.idempotency.transactions=application}, a request does the same with a key as without one, but only once. */
-@Tag("full")
 @ParameterizedClass
 @EnumSource(OpenInView.class)
 final class ApplicationTransactionsIT {

@@ -8,7 +8,6 @@ import dev.example.bookshop.ExplicitSavesIT.OpenInView;
 import dev.paysaga.testkit.PgBouncer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.context.annotation.Bean;
@@ -18,7 +17,6 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /** The pools with which {@code saga.idempotency.transactions=application} works, and those that it refuses. */
-@Tag("full")
 final class DataSourcesIT {
     @AutoClose
     private final TestShop shop = new TestShop();

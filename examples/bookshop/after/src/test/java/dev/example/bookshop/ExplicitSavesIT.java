@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.example.bookshop.Submission.Result;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -17,7 +16,6 @@ import org.springframework.core.annotation.Order;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewFilter;
 
 /** The deprecated explicit saves. Sends each request with and without an Idempotency-Key, and compares what JPA saved. */
-@Tag("full")
 @ParameterizedClass
 @EnumSource
 final class ExplicitSavesIT {

@@ -6,7 +6,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.validation.Valid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +28,6 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Idempotency keys with form login, JPA and open-in-view, and one transaction per request. */
-@Tag("full")
 final class IdempotentPurchaseIT {
     private static final String KEY = "Idempotency-Key";
     private static final String FORM = "application/x-www-form-urlencoded";

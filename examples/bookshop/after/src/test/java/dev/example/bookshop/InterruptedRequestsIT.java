@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** At most one attempt of a key commits, even if its process is killed or slow. Two replicas share the database. */
-@Tag("full")
 final class InterruptedRequestsIT {
 
     /** @param purchases after the retry */

@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
 final class KilledInMidFlowIT {
     private static final String KEY = "Idempotency-Key";
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.example.bookshop.Submission.Result;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With one transaction per request, isolation is never weakened, and a refused form keeps what its controller has saved. */
-@Tag("full")
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 final class RequestTransactionIT {

@@ -9,7 +9,6 @@ import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import java.util.List;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.ClassUtils;
 
 /** When the library turns itself off, and when it refuses to. H2 is on the class path. */
-@Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 final class WithoutPostgresIT {
     private static final String H2 = "jdbc:h2:mem:diary";

@@ -16,11 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** While the database is unavailable, requests get 503 and never 500. Afterwards the same requests succeed. */
-@Tag("full")
 final class IdempotencyOutageIT {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);

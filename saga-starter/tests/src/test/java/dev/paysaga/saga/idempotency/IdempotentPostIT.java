@@ -33,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Idempotency-Key layer, with two replicas on one PostgreSQL. */
-@Tag("smoke")
 final class IdempotentPostIT {
 
     private static final String PATH = "/v1/tills/1/bookings";
@@ -103,6 +102,7 @@ final class IdempotentPostIT {
             success without its effect is a fault      | k     | {"amount":5,"how":"swallow"}    | 500    | k       | {"amount":5}                    | 202    | -                         | false    | 1
             """,
             useHeadersInDisplayName = true)
+    @Tag("smoke")
     void a_repeated_request_gets_what_the_table_says(
             String name,
             @Nullable String firstKey,
@@ -188,6 +188,7 @@ final class IdempotentPostIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_request_in_progress_is_not_executed_twice() throws Exception {
         String waiting = "{\"amount\":5,\"how\":\"wait\"}";
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -338,7 +339,6 @@ final class IdempotentPostIT {
 
     /** No request gets a server error, and a refused one has written nothing. */
     @Test
-    @Tag("full")
     void mutated_requests_never_get_a_server_error() throws Exception {
         sendMutated(400);
     }

@@ -38,7 +38,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataAccessResourceFailureException;
 
 @Timeout(300)
-@Tag("smoke")
 final class InboxProcessorIT {
 
     private Shop shop;
@@ -54,6 +53,7 @@ final class InboxProcessorIT {
     }
 
     @Test
+    @Tag("smoke")
     void an_event_takes_effect_once_however_often_it_is_delivered() {
         var first = shop.bump(1, 5, "a");
         var second = shop.bump(1, 6, "b");
@@ -116,6 +116,7 @@ final class InboxProcessorIT {
     }
 
     @Test
+    @Tag("smoke")
     void an_impossible_event_is_parked_with_all_behind_it_on_its_key_while_others_go_on() {
         var poll = new ArrayList<ConsumerRecord<byte[], byte[]>>();
         poll.add(shop.bump(7, 1, "before"));
@@ -189,6 +190,7 @@ final class InboxProcessorIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_redrive_applies_the_whole_queue_in_order_and_once() {
         var poison = shop.bump(7, Tally.IMPOSSIBLE, "poison");
         var behind = shop.bump(7, 1, "behind");
@@ -666,6 +668,7 @@ final class InboxProcessorIT {
     }
 
     @Test
+    @Tag("smoke")
     void two_replicas_with_the_same_records_have_one_effect_and_no_deadlock() throws Exception {
         try (Shop other = shop.replica();
                 var threads = Executors.newFixedThreadPool(4)) {

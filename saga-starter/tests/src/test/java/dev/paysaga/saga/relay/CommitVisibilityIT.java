@@ -10,11 +10,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses a server whose synchronous standby never answers: its log has a commit that other sessions do not see. */
-@Tag("full")
 final class CommitVisibilityIT {
 
     /** One thread for each commit that is held back. The common pool may have only one. */

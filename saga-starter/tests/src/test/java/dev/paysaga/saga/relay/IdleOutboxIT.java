@@ -5,10 +5,8 @@ import static dev.paysaga.saga.relay.RelayFixture.within;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresServer;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
 final class IdleOutboxIT {
 
     private static final long BOUND = 20 * 1024 * 1024;

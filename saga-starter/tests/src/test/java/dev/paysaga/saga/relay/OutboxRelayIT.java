@@ -21,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("smoke")
 final class OutboxRelayIT {
 
     private RelayFixture outbox;
@@ -37,6 +36,7 @@ final class OutboxRelayIT {
     }
 
     @Test
+    @Tag("smoke")
     void everything_appended_arrives_once_keyed_and_in_order_per_key() throws Exception {
         outbox.startLeader();
         List<String> keys = IntStream.range(0, 8).mapToObj(n -> "key-" + n).toList();

@@ -9,12 +9,10 @@ import dev.paysaga.testkit.PostgresServer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("full")
 final class RelayDatabaseIT {
 
     private final PostgresDatabase database = PostgresServer.shared().createDatabase("hosts");

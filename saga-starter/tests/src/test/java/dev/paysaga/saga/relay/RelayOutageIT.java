@@ -8,12 +8,10 @@ import dev.paysaga.testkit.PostgresServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Status;
 
 /** Stops and restarts PostgreSQL and Kafka, on servers of its own. */
-@Tag("full")
 final class RelayOutageIT {
 
     private static PostgresServer server;

@@ -9,12 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-@Tag("full")
 final class RelayTakeOverIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayTakeOverIT.class);

@@ -7,11 +7,9 @@ import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresServer;
 import java.sql.SQLException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ways in which the stream can miss rows. In each, the topic must have the ids of the outbox. */
-@Tag("full")
 final class SlotHealingIT {
 
     @Test

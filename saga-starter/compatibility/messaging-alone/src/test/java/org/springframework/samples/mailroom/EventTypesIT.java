@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -28,7 +27,6 @@ import org.springframework.samples.mailroom.Mailroom.Envelope;
 import org.springframework.samples.mailroom.Mailroom.Letter;
 
 /** No handler, event or field is dropped silently. */
-@Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 final class EventTypesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +23,6 @@ import org.springframework.samples.mailroom.Mailroom.Letter;
 import org.springframework.web.client.HttpServerErrorException;
 
 /** All keys share one partition, so an event that is being retried delays the others. */
-@Tag("full")
 final class HandlerFailuresIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration BACK_OFF = Duration.ofMillis(100);

@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.admin.Admin;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.samples.mailroom.Mailroom.Letter;
 
-@Tag("full")
 final class SlowHandlerIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String GROUP = "slow.forward";

@@ -34,7 +34,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -116,7 +115,6 @@ final class ConsumerIT {
     }
 
     @Test
-    @Tag("full")
     void a_transient_fault_is_waited_out_and_order_is_kept() {
         try (var replica = Replica.start(properties)) {
             var failures = new AtomicInteger();
@@ -431,7 +429,6 @@ final class ConsumerIT {
     }
 
     @Test
-    @Tag("full")
     void a_database_server_that_vanishes_without_a_word_is_given_up() throws Exception {
         URI server = URI.create(
                 String.valueOf(properties.get("spring.datasource.url")).substring("jdbc:".length()));

@@ -11,12 +11,10 @@ import dev.paysaga.testkit.TestServers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real standby is promoted under a running service that has published nothing. */
-@Tag("full")
 final class PromotedStandbyIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A database comes back from a backup; its consumer groups, which Kafka keeps, do not. */
 @Timeout(1200)
-@Tag("full")
 final class RestoredDatabaseIT {
 
     private static final KafkaBroker BROKER = KafkaBroker.shared();
