@@ -17,8 +17,8 @@ import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.Keys;
 
 /** Each page while account-service is down: no finding about accessibility, and no breach of the content security policy. */
-@Tag("full")
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@Tag("nightly")
 class AccessibilityIT extends PagesInBrowser {
 
     @ParameterizedTest

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages about accounts and webhooks, as {@link AccessibilityIT} checks the others. */
-@Tag("full")
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@Tag("nightly")
 class LedgerAccessibilityIT extends LedgerServer {
 
     private static Browser browser;

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Single containers of {@code docker-compose.yml}, from a clone whose files only their owner can read, as with umask 077. */
-@Tag("full")
 @SecondLane
 @ExtendWith(DockerEngine.class)
+@Tag("nightly")
 final class ComposeFilesIT {
 
     private static final String SERVER = "deploy/server/docker-compose.server.yml";

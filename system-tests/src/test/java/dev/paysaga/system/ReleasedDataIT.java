@@ -62,7 +62,6 @@ import tools.jackson.databind.json.JsonMapper;
  * The current services with the databases of each release: see the READMEs under {@code src/test/resources/data}. A release inherits the
  * tests of the features that its data has, so none is skipped.
  */
-@Tag("full")
 @SecondLane
 final class ReleasedDataIT {
 
@@ -84,6 +83,7 @@ final class ReleasedDataIT {
     }
 
     @Nested
+    @Tag("nightly")
     final class Release020 extends WithWebhooks {
         Release020() {
             super("0.2.0");
@@ -91,6 +91,7 @@ final class ReleasedDataIT {
     }
 
     @Nested
+    @Tag("nightly")
     final class Release030 extends WithCardsAndStatements {
         Release030() {
             super("0.3.0");
