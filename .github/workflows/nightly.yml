@@ -24,7 +24,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - name: Allow the user namespaces of Chromium's sandbox
+      - name: Allow user namespaces, for Chromium's sandbox and the test's SSH server
         run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run nightly
       - if: failure()
