@@ -50,7 +50,8 @@ public enum WorkOrderKind {
     EVENT_PARKED(null, "An event could not be processed", RETRY, WRITE_OFF),
     REQUESTS_LOST(null, "The database was replaced, so recent requests may be lost", WRITE_OFF),
     NOT_RECOVERED(null, "A recovery could not restore a published decision", WRITE_OFF),
-    MISSING_AFTER_RECOVERY(null, "A restored order used a deposit or receipt that was lost", WRITE_OFF);
+    MISSING_AFTER_RECOVERY(null, "A restored order used a deposit or receipt that was lost", WRITE_OFF),
+    EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF);
 
     private final @Nullable String service;
     private final String meaning;

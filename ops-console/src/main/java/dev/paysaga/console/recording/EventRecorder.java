@@ -27,7 +27,8 @@ class EventRecorder {
                 records -> store.insert(records.stream()
                         .map(PublishedEvent::of)
                         .filter(Objects::nonNull)
-                        .toList()));
+                        .toList()),
+                store::forgetOffsets);
     }
 
     /** The starter checks only its own consumers. {@link OrderRecorder} reads some of the same topics. */

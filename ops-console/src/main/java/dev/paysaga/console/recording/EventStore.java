@@ -116,6 +116,11 @@ public final class EventStore implements EventLog, AutoCloseable {
         }
     }
 
+    /** For a topic that uses its offsets again. Reconciliation would take events at higher offsets to be in flight. */
+    void forgetOffsets(String topic) {
+        jdbc.update("update published_events set \"offset\" = -1 where topic = ? and \"offset\" >= 0", topic);
+    }
+
     /** The seconds in which the orders of these events were placed, sorted so that concurrent inserts cannot deadlock. */
     private static Long[] changed(List<PublishedEvent> events) {
         return events.stream()

@@ -59,18 +59,23 @@ class OrderRecorder {
     @Bean
     static ConcurrentMessageListenerContainer<byte[], byte[]> orderRecorderContainer(
             Recorders recorders, ConsumerFactory<?, ?> consumers, OrderIndex orders, ConfluentWire wire) {
-        return recorders.container(consumers, GROUP, TOPICS, records -> {
-            records.forEach(record -> recordTimeout(record, wire, orders));
-            orders.merge(records.stream()
-                    .map(record -> read(record, wire))
-                    .filter(Objects::nonNull)
-                    .toList());
-            orders.addRefunds(records.stream()
-                    .map(record -> refund(record, wire))
-                    .filter(Objects::nonNull)
-                    .toList());
-            records.forEach(record -> recordRisk(record, wire, orders));
-        });
+        return recorders.container(
+                consumers,
+                GROUP,
+                TOPICS,
+                records -> {
+                    records.forEach(record -> recordTimeout(record, wire, orders));
+                    orders.merge(records.stream()
+                            .map(record -> read(record, wire))
+                            .filter(Objects::nonNull)
+                            .toList());
+                    orders.addRefunds(records.stream()
+                            .map(record -> refund(record, wire))
+                            .filter(Objects::nonNull)
+                            .toList());
+                    records.forEach(record -> recordRisk(record, wire, orders));
+                },
+                topic -> {});
     }
 
     static void recordTimeout(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire, OrderIndex orders) {

@@ -1,6 +1,7 @@
 package dev.paysaga.console.recording;
 
 import dev.paysaga.saga.inbox.kafka.IdlePartitions;
+import dev.paysaga.saga.inbox.kafka.RecordingConsumers;
 import dev.paysaga.saga.recovery.TopicReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,30 +12,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.kafka.clients.consumer.Consumer;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.springframework.context.event.EventListener;
 import org.springframework.kafka.core.ConsumerFactory;
-import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.event.ListenerContainerPartitionIdleEvent;
 import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
-import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.stereotype.Component;
-import org.springframework.util.backoff.FixedBackOff;
 
 /** Makes the consumers that write topics into the console's database. */
 @Component
 public class Recorders {
-
-    /** Finds topics that are created after the console was started. */
-    private static final int METADATA_MAX_AGE_MS = 5_000;
-
-    private static final long RETRY_MS = 1_000;
 
     /** Without this a container stops permanently when Kafka rejects its login or an ACL is missing. */
     private static final Duration AUTHORIZATION_RETRY = Duration.ofSeconds(5);
@@ -57,6 +48,12 @@ public class Recorders {
     private final Map<String, IdlePartitions> idle = new ConcurrentHashMap<>();
     private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
 
+    private final RecordingConsumers containers;
+
+    Recorders(RecordingConsumers containers) {
+        this.containers = containers;
+    }
+
     private record Recorder(
             Map<String, Object> settings, Collection<String> topics, BatchMessageListener<byte[], byte[]> action) {}
 
@@ -75,27 +72,25 @@ public class Recorders {
      */
     @EventListener
     void commitPosition(ListenerContainerPartitionIdleEvent event) {
-        Consumer<?, ?> consumer = event.getConsumer();
-        IdlePartitions ofGroup = idle.get(consumer.groupMetadata().groupId());
+        IdlePartitions ofGroup = idle.get(event.getConsumer().groupMetadata().groupId());
         if (ofGroup != null) {
             ofGroup.commit(event);
         }
     }
 
-    /** A consumer that starts with the earliest record. A batch that fails is retried without limit, so that none is skipped. */
+    /**
+     * A consumer that starts with the earliest record, and skips none.
+     *
+     * @param topicReplaced is called with a topic that uses its offsets again
+     */
     ConcurrentMessageListenerContainer<byte[], byte[]> container(
             ConsumerFactory<?, ?> consumers,
             String group,
             Collection<String> topics,
-            BatchMessageListener<byte[], byte[]> action) {
+            BatchMessageListener<byte[], byte[]> action,
+            Consumer<String> topicReplaced) {
         Map<String, Object> settings = new HashMap<>(consumers.getConfigurationProperties());
-        settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_COMMITTED.toString());
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
-        settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
         settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_POLL_RECORDS);
         recorders.add(new Recorder(settings, topics, action));
         var properties = new ContainerProperties(topics.toArray(String[]::new));
@@ -112,11 +107,8 @@ public class Recorders {
                 LockSupport.parkNanos(BETWEEN_POLLS.toNanos());
             }
         });
-        var container = new ConcurrentMessageListenerContainer<byte[], byte[]>(
-                new DefaultKafkaConsumerFactory<>(settings), properties);
+        var container = containers.container(settings, properties, topicReplaced);
         container.setBeanName(group);
-        container.setCommonErrorHandler(
-                new DefaultErrorHandler(new FixedBackOff(RETRY_MS, FixedBackOff.UNLIMITED_ATTEMPTS)));
         return container;
     }
 }

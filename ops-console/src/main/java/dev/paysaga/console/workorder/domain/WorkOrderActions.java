@@ -224,6 +224,7 @@ public final class WorkOrderActions {
                     DUPLICATE_ORDER,
                     RESERVATION_UNDECIDED,
                     REQUESTS_LOST,
+                    EVENTS_LOST,
                     NOT_RECOVERED,
                     MISSING_AFTER_RECOVERY -> List.of(WRITE_OFF);
             // Approved or rejected instead.

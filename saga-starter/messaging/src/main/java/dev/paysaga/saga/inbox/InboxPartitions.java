@@ -1,5 +1,6 @@
 package dev.paysaga.saga.inbox;
 
+import dev.paysaga.saga.internal.RunningTime;
 import dev.paysaga.saga.jdbc.DayPartitions;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -47,13 +48,14 @@ final class InboxPartitions {
     void maintain() {
         days.create(UNDATED, LOWEST.toString(), lowerBound(FIRST_DAY).toString());
         boolean restored = wasRestoredRecently();
-        days.maintain(retention, partition -> !restored);
+        Duration kept = RunningTime.record(jdbc).extended(retention);
+        days.maintain(kept, partition -> !restored);
         if (restored) {
             return;
         }
-        deleteOldRows(DEFAULT);
+        deleteOldRows(DEFAULT, kept);
         if (days.exists(UNDATED)) {
-            deleteOldRows(UNDATED);
+            deleteOldRows(UNDATED, kept);
         }
     }
 
@@ -74,13 +76,13 @@ final class InboxPartitions {
         return new UUID(day.atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli() << 16, 0);
     }
 
-    private void deleteOldRows(String partition) {
+    private void deleteOldRows(String partition, Duration kept) {
         int deleted;
         do {
             deleted = jdbc.update("""
                     delete from %1$s where ctid = any(array(
                         select ctid from %1$s where received_at < now() - make_interval(secs => ?) limit ?))
-                    """.formatted(partition), (double) retention.toSeconds(), DELETE_BATCH);
+                    """.formatted(partition), (double) kept.toSeconds(), DELETE_BATCH);
         } while (deleted == DELETE_BATCH);
     }
 }

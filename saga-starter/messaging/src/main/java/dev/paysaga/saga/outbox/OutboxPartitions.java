@@ -1,5 +1,6 @@
 package dev.paysaga.saga.outbox;
 
+import dev.paysaga.saga.internal.RunningTime;
 import dev.paysaga.saga.jdbc.DayPartitions;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -25,21 +26,21 @@ final class OutboxPartitions {
 
     /** Creates missing partitions around today, and drops those that are older than the retention and relayed. */
     void maintain() {
-        Duration kept = keptFor();
+        Duration kept = keptFor(RunningTime.record(jdbc).extended(retention));
         days.maintain(kept, this::isRelayed);
         purgeDefaultPartition(kept);
     }
 
     /** A recovery takes events without a row for lost, so rows near the recovery point stay, also after a long stop. */
-    private Duration keptFor() {
+    private Duration keptFor(Duration atLeast) {
         return jdbc
                 .query(
                         "select extract(epoch from now() - since + interval '1 hour')::bigint from recovery_fence",
                         (row, number) -> Duration.ofSeconds(row.getLong(1)))
                 .stream()
-                .filter(needed -> needed.compareTo(retention) > 0)
+                .filter(needed -> needed.compareTo(atLeast) > 0)
                 .findFirst()
-                .orElse(retention);
+                .orElse(atLeast);
     }
 
     DayPartitions days() {

@@ -1,19 +1,28 @@
 package dev.paysaga.saga.relay;
 
 import dev.paysaga.saga.jdbc.SynchronousCommit;
+import dev.paysaga.saga.relay.Resends.Plan;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends, by query, every outbox row that may not have been relayed: those of transactions at or above the watermark. This one path
  * covers every way in which the stream can miss rows: a slot that was dropped, recreated, advanced or lost, or created after them.
+ *
+ * <p>It also sends all retained rows of topics that have lost events ({@link Resends}).
  *
  * <p>The order of {@code seq} is the order of commits for the rows of one aggregate. They are inserted while its row is locked, so the
  * second transaction draws its numbers after the first has committed. All rows come from one snapshot, and a snapshot that shows a row
@@ -22,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class BackFill {
 
     private static final String NOT_PROVEN =
-            "select " + OutboxRow.COLUMNS + " from outbox where tx >= (select watermark from relay_state) order by seq";
+            "select " + OutboxRow.COLUMNS + " from outbox where tx >= (select watermark from relay_state)";
 
     private static final int FETCH_SIZE = 500;
 
@@ -36,10 +45,12 @@ final class BackFill {
     private final RelayDatabase database;
     private final Publisher publisher;
     private final ReaderWait waiting;
+    private final Resends resends;
     private final Set<String> sent = new HashSet<>();
     private @Nullable Snapshot before;
 
-    BackFill(RelayDatabase database, Publisher publisher, ReaderWait waiting) {
+    BackFill(RelayDatabase database, Publisher publisher, ReaderWait waiting, Resends resends) {
+        this.resends = resends;
         this.database = database;
         this.publisher = publisher;
         this.waiting = waiting;
@@ -53,19 +64,43 @@ final class BackFill {
      * @throws SQLException if the database fails
      */
     long run() throws SQLException {
+        Plan plan = resends.begin();
+        if (plan == null) {
+            return send(Set.of(), publisher::send);
+        }
+
+        var oldest = new HashMap<String, Instant>();
+        publisher.requireOffsetsFrom(plan.topics());
+        long rows = send(plan.topics().keySet(), row -> {
+            Instant created = Instant.parse(row.time());
+            oldest.merge(row.topic(), created, BinaryOperator.minBy(Comparator.naturalOrder()));
+            publisher.send(
+                    row, plan.topics().containsKey(row.topic()) ? plan.time().sentBy(created) : null);
+        });
+        publisher.requireOffsetsFrom(Map.of());
+        resends.done(plan, oldest);
+        return rows;
+    }
+
+    /** @param wholeTopics of these, all rows are sent */
+    private long send(Set<String> wholeTopics, Consumer<OutboxRow> sender) throws SQLException {
         long rows = 0;
         try (Connection connection = database.connect("relay back-fill")) {
             before = Snapshot.current(connection);
             // The driver uses the fetch size only inside a transaction.
             connection.setAutoCommit(false);
-            try (PreparedStatement query = connection.prepareStatement(NOT_PROVEN)) {
+            try (PreparedStatement query = connection.prepareStatement(
+                    NOT_PROVEN + (wholeTopics.isEmpty() ? "" : " or topic = any(?)") + " order by seq")) {
+                if (!wholeTopics.isEmpty()) {
+                    query.setObject(1, wholeTopics.toArray(String[]::new));
+                }
                 query.setFetchSize(FETCH_SIZE);
                 try (ResultSet result = query.executeQuery()) {
                     awaitStandbys();
                     waiting.begin(ReaderWait.KAFKA);
                     while (result.next()) {
                         OutboxRow row = OutboxRow.read(result);
-                        publisher.send(row);
+                        sender.accept(row);
                         if (sent.size() < REMEMBERED_IDS) {
                             sent.add(row.id());
                         }

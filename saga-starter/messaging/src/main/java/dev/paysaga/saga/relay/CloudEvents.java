@@ -26,7 +26,11 @@ final class CloudEvents {
 
     /** @param service name of the announcing service; {@code ce_source} is {@code /paysaga/<service>} */
     CloudEvents(String service) {
-        this.source = header(CloudEventHeaders.SOURCE, "/paysaga/" + service);
+        this.source = header(CloudEventHeaders.SOURCE, source(service));
+    }
+
+    static String source(String service) {
+        return "/paysaga/" + service;
     }
 
     ProducerRecord<byte[], byte[]> record(OutboxRow row) {

@@ -66,6 +66,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private final CloudEvents cloudEvents;
     private final RelayMetrics metrics;
     private final ProducedTopics topics;
+    private final Resends resends;
     private final Traces traces;
     private final RelayLag lag = new RelayLag();
 
@@ -100,6 +101,7 @@ public final class OutboxRelay implements SmartLifecycle {
             CloudEvents cloudEvents,
             RelayMetrics metrics,
             ProducedTopics topics,
+            Resends resends,
             Traces traces) {
         this.database = database;
         this.owner = owner;
@@ -108,6 +110,7 @@ public final class OutboxRelay implements SmartLifecycle {
         this.cloudEvents = cloudEvents;
         this.metrics = metrics;
         this.topics = topics;
+        this.resends = resends;
         this.traces = traces;
         this.streamTimeout = properties.streamTimeout();
     }
@@ -279,7 +282,7 @@ public final class OutboxRelay implements SmartLifecycle {
                     id,
                     publisher,
                     new RestoredDatabase(ownerHere),
-                    new BackFill(here, publisher, waiting),
+                    new BackFill(here, publisher, waiting, resends),
                     new CommitVisibility(stateConnection),
                     new Watermark(stateConnection, publication),
                     lag,
@@ -297,7 +300,7 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    /** Writes marks until the stream or the relay ends. Each mark also proves that the connection with the lock is alive. */
+    /** Writes marks until the stream or the relay ends, or a resend is due. Each mark also proves that the connection with the lock is alive. */
     private void watch(Connection connection, ReplicationSlot slot, String id, RelayTerm term, ChangeStream stream)
             throws Exception {
         try (Statement sql = connection.createStatement()) {
@@ -325,6 +328,9 @@ public final class OutboxRelay implements SmartLifecycle {
                 state = RelayState.LEADER;
                 failedAsLeader = false;
                 problem = null;
+                if (resends.isDue()) {
+                    return;
+                }
             }
             if (stream.awaitEnd(properties.watermarkInterval(), stopping)) {
                 break;

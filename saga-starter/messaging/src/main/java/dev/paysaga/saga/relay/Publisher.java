@@ -1,5 +1,7 @@
 package dev.paysaga.saga.relay;
 
+import dev.paysaga.saga.internal.Resend;
+import dev.paysaga.saga.internal.TopicState;
 import dev.paysaga.saga.trace.Spans;
 import dev.paysaga.saga.trace.TraceSpan;
 import dev.paysaga.saga.trace.Traces;
@@ -16,6 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,7 @@ final class Publisher implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile Map<String, TopicState> earlierStates = Map.of();
 
     Publisher(
             Map<String, Object> kafka,
@@ -64,10 +69,15 @@ final class Publisher implements AutoCloseable {
      * Sends a row without waiting for the acknowledgement. A row without payload or topic is skipped with an error in the log, so that
      * it does not block all others.
      *
-     * @throws org.apache.kafka.common.KafkaException if the producer is closed or broken
+     * @throws KafkaException if the producer is closed or broken
      * @throws IllegalStateException if Kafka refused an earlier row
      */
     void send(OutboxRow row) {
+        send(row, null);
+    }
+
+    /** @param firstSentBy see {@link Resend#FIRST_SENT_BY}; null for no such header */
+    void send(OutboxRow row, @Nullable Instant firstSentBy) {
         throwFailure();
         if (row.payload() == null
                 || row.payload().length == 0
@@ -79,6 +89,9 @@ final class Publisher implements AutoCloseable {
         }
         topics.awaitCreated(row.topic(), closed);
         ProducerRecord<byte[], byte[]> record = cloudEvents.record(row);
+        if (firstSentBy != null) {
+            record.headers().add(Resend.FIRST_SENT_BY, firstSentBy.toString().getBytes(StandardCharsets.UTF_8));
+        }
         TraceSpan span = span(row, record);
         producer.send(record, (metadata, e) -> {
             if (e != null) {
@@ -86,9 +99,25 @@ final class Publisher implements AutoCloseable {
                 failure.compareAndSet(null, e);
             } else {
                 published.increment();
+                requireNew(metadata);
             }
             span.end();
         });
+    }
+
+    /**
+     * Counts a row as refused if Kafka acknowledges it with an offset below these ends. A new cluster hands out producer ids again, so it
+     * can take a batch for a repetition of one that an earlier producer has sent, and drop it.
+     */
+    void requireOffsetsFrom(Map<String, TopicState> topics) {
+        earlierStates = topics;
+    }
+
+    private void requireNew(RecordMetadata stored) {
+        TopicState earlier = earlierStates.get(stored.topic());
+        if (earlier != null && stored.offset() < earlier.ends().getOrDefault(stored.partition(), 0L)) {
+            failure.compareAndSet(null, new KafkaException("it was acknowledged with the old offset " + stored));
+        }
     }
 
     /** Starts when the row was written, so that it shows the time in the outbox. */

@@ -5,13 +5,20 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.paysaga.saga.AccessCheck;
 import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.MinimumVersions;
+import dev.paysaga.saga.PeriodicTask;
+import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.SagaAutoConfiguration;
+import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.SagaSwitch;
+import dev.paysaga.saga.internal.RepairConfiguration;
+import dev.paysaga.saga.internal.RepairTopic;
+import dev.paysaga.saga.internal.TopicStates;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.wire.EventCatalog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,8 +42,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
-import org.springframework.kafka.core.ProducerFactory;
 
 /** Creates the relay if {@code saga.relay.username} names a database role for it. */
 @AutoConfiguration(
@@ -45,6 +52,7 @@ import org.springframework.kafka.core.ProducerFactory;
 @ConditionalOnProperty("saga.relay.username")
 @ConditionalOnBooleanProperty(name = "saga.relay.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RelayProperties.class)
+@Import(RepairConfiguration.class)
 @Conditional(SagaSwitch.On.class)
 public final class RelayAutoConfiguration {
 
@@ -61,6 +69,7 @@ public final class RelayAutoConfiguration {
     OutboxRelay outboxRelay(
             SagaProperties saga,
             RelayProperties properties,
+            LostTopics lostTopics,
             ApplicationContext context,
             Environment environment,
             ObjectProvider<MeterRegistry> meterRegistry,
@@ -74,12 +83,7 @@ public final class RelayAutoConfiguration {
         RelayDatabase database = owner.as(
                 Objects.requireNonNull(role.username(), "saga.relay.username"),
                 Objects.requireNonNullElse(role.password(), ""));
-        // Of the factory, not of KafkaProperties: only the factory's settings have the SSL bundle and the connection
-        // details.
-        ProducerFactory<?, ?> producers =
-                context.getBeanProvider(ProducerFactory.class).getIfUnique();
-        Map<String, Object> kafka =
-                KafkaSettings.of(context, producers == null ? null : producers.getConfigurationProperties());
+        Map<String, Object> kafka = KafkaSettings.ofProducers(context);
         var metrics = new RelayMetrics(meters);
         var relay = new OutboxRelay(
                 database,
@@ -89,9 +93,31 @@ public final class RelayAutoConfiguration {
                 new CloudEvents(saga.serviceName()),
                 metrics,
                 new ProducedTopics(saga.produces(), kafka),
+                lostTopics,
                 traces.getIfAvailable(() -> Traces.OFF));
         metrics.registerGauges(meters, relay);
         return relay;
+    }
+
+    @Bean
+    LostTopics sagaLostTopics(
+            SagaProperties saga, RepairTopic repairs, SagaDatabase database, ApplicationContext context) {
+        return new LostTopics(
+                CloudEvents.source(saga.serviceName()),
+                saga.produces(),
+                saga.outbox().retention(),
+                new TopicStates(KafkaSettings.ofProducers(context)),
+                repairs,
+                database.jdbc());
+    }
+
+    @Bean
+    PeriodicTask sagaLostTopicCheck(LostTopics lostTopics, OutboxRelay relay) {
+        return new PeriodicTask(
+                "outbox-topic-check",
+                Duration.ofSeconds(1),
+                FirstRun.AFTER_START,
+                () -> lostTopics.check(relay.state()));
     }
 
     @Bean

@@ -23,6 +23,17 @@ public final class Counters implements EventCatalog {
 
     public static final String COUNTS = "counts";
 
+    private final String alsoOpen;
+
+    public Counters() {
+        this("");
+    }
+
+    /** @param alsoOpen a further topic to which others write */
+    public Counters(String alsoOpen) {
+        this.alsoOpen = alsoOpen;
+    }
+
     /** The id of a counter. */
     public static UUID counter(int n) {
         return new UUID(0x0190_0000_0000_7000L, 0x8000_0000_0000_0000L | n);
@@ -50,6 +61,6 @@ public final class Counters implements EventCatalog {
 
     @Override
     public boolean isOpen(String topic) {
-        return topic.equals(WISHES) || topic.equals(MORE_WISHES);
+        return topic.equals(WISHES) || topic.equals(MORE_WISHES) || topic.equals(alsoOpen);
     }
 }

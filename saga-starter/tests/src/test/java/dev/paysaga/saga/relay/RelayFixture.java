@@ -105,6 +105,7 @@ final class RelayFixture implements AutoCloseable {
                 new CloudEvents("test"),
                 new RelayMetrics(meters),
                 new ProducedTopics(produces, kafka),
+                Resends.NONE,
                 Traces.OFF);
         relays.add(relay);
         return relay;

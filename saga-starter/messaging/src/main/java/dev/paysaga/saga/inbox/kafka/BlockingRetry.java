@@ -7,6 +7,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ final class BlockingRetry implements CommonErrorHandler {
     private static final Logger log = LoggerFactory.getLogger(BlockingRetry.class);
 
     private final ExponentialBackOff backOff;
+    private final LaneProgress progress;
 
     /** Each consumer has a thread of its own. */
     private final ThreadLocal<@Nullable FailuresInARow> failuresInARow = new ThreadLocal<>();
@@ -47,7 +49,8 @@ final class BlockingRetry implements CommonErrorHandler {
         }
     }
 
-    BlockingRetry(Duration first, Duration longest) {
+    BlockingRetry(Duration first, Duration longest, LaneProgress progress) {
+        this.progress = progress;
         this.backOff = new ExponentialBackOff(first.toMillis(), 2);
         backOff.setMaxInterval(longest.toMillis());
         backOff.setMaxElapsedTime(Long.MAX_VALUE);
@@ -71,7 +74,11 @@ final class BlockingRetry implements CommonErrorHandler {
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
-        pause(thrown, container, "a poll");
+        if (thrown instanceof InvalidOffsetException refusal) {
+            progress.placement().refused(consumer, refusal);
+        } else {
+            pause(thrown, container, "a poll");
+        }
     }
 
     /** Called by the container after a successful poll. */

@@ -3,20 +3,19 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.PollPosition;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
-import dev.paysaga.saga.inbox.kafka.LanePositions.Stored;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
@@ -24,7 +23,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /**
  * Processes again the events that a restored database lacks although the consumer groups have passed them, before the consumers
  * start. All topics are read together in the order of time. A consumer would read topic after topic, and process events long
- * before their causes.
+ * before their causes. Partitions with a gap are left to their {@link GapRepair}.
  */
 final class CatchUp {
 
@@ -33,23 +32,26 @@ final class CatchUp {
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
     private final InboxProcessor processor;
-    private final List<LaneProgress> lanes;
+    private final List<Group> lanes;
     private final Map<String, Object> settings;
     private final int batchSize;
+
+    /** @param readAgain counts events */
+    record Group(GroupWatch watch, LongConsumer readAgain) {
+
+        LanePositions positions() {
+            return watch.positions().table();
+        }
+    }
 
     /**
      * @param settings of the application's Kafka consumers
      * @param batchSize events in one transaction at most
      */
-    CatchUp(InboxProcessor processor, List<LaneProgress> lanes, Map<String, Object> settings, int batchSize) {
+    CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> settings, int batchSize) {
         this.processor = processor;
         this.lanes = List.copyOf(lanes);
-        this.settings = new HashMap<>(settings);
-        this.settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        this.settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        // Records of aborted transactions are no events.
-        this.settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        this.settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        this.settings = settings;
         this.batchSize = batchSize;
     }
 
@@ -73,13 +75,13 @@ final class CatchUp {
 
     /** The offsets up to which a lane catches up. */
     private interface Target {
-        Map<TopicPartition, Long> offsets(Consumer<?, ?> ofGroup, Map<TopicPartition, Stored> known);
+        Map<TopicPartition, Long> offsets(Consumer<?, ?> ofGroup, Map<TopicPartition, Position> known);
     }
 
     private void run(InboxProcessor processing, TransactionOperations transaction, Target target) {
-        var starts = new HashMap<TopicPartition, Long>();
+        var starts = new HashMap<TopicPartition, Position>();
         var ends = new HashMap<TopicPartition, Long>();
-        for (LaneProgress lane : lanes) {
+        for (Group lane : lanes) {
             Map<TopicPartition, Long> passed = passed(lane, target, starts);
             ends.putAll(passed);
             lane.positions().catchUpBegins(passed);
@@ -88,26 +90,29 @@ final class CatchUp {
             return;
         }
         long events = ends.values().stream().mapToLong(Long::longValue).sum()
-                - starts.values().stream().mapToLong(Long::longValue).sum();
+                - starts.values().stream().mapToLong(Position::next).sum();
         log.warn(
                 "The database may lack {} events of its topics; they are processed before new ones."
                         + " This is normal after a failover or a restore and, with few events, after a crash",
                 events);
         process(processing, starts, ends);
         transaction.executeWithoutResult(
-                status -> lanes.forEach(lane -> lane.positions().catchUpEnds(steps(lane, ends))));
+                status -> lanes.forEach(lane -> lane.positions().catchUpEnds(steps(lane, starts, ends))));
         log.info("Caught up with {} events", events);
     }
 
-    private void process(InboxProcessor processing, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
-        try (var consumer = consumer(Map.of())) {
-            var records = new MergedRecords(consumer, starts, ends);
+    private void process(
+            InboxProcessor processing, Map<TopicPartition, Position> starts, Map<TopicPartition, Long> ends) {
+        var offsets = new HashMap<TopicPartition, Long>();
+        starts.forEach((partition, start) -> offsets.put(partition, start.next()));
+        try (var consumer = MergedRecords.consumer(settings, Map.of())) {
+            var records = new MergedRecords(consumer, offsets, ends);
             for (var batch = records.next(batchSize); !batch.isEmpty(); batch = records.next(batchSize)) {
                 var next = new HashMap<TopicPartition, Long>();
                 for (ConsumerRecord<byte[], byte[]> event : batch) {
                     next.put(new TopicPartition(event.topic(), event.partition()), event.offset() + 1);
                 }
-                processing.process(batch, () -> {}, new PollPosition() {
+                processing.process(withoutRepeats(batch), () -> {}, new PollPosition() {
                     @Override
                     public void compare() {}
 
@@ -116,18 +121,30 @@ final class CatchUp {
 
                     @Override
                     public void store(RoundTrip trip) {
-                        lanes.forEach(lane -> lane.positions().store(steps(lane, next), trip));
+                        lanes.forEach(lane -> lane.positions().store(steps(lane, starts, next), trip));
                     }
                 });
             }
         }
     }
 
-    private static List<Step> steps(LaneProgress lane, Map<TopicPartition, Long> next) {
-        return next.entrySet().stream()
-                .filter(reached -> lane.consumes(reached.getKey().topic()))
-                .map(reached -> new Step(reached.getKey(), 0, reached.getValue()))
-                .toList();
+    private List<ConsumerRecord<byte[], byte[]>> withoutRepeats(List<ConsumerRecord<byte[], byte[]>> batch) {
+        List<ConsumerRecord<byte[], byte[]>> left = batch;
+        for (Group lane : lanes) {
+            left = lane.watch().withoutRepeats(left);
+        }
+        return left;
+    }
+
+    private static List<Step> steps(Group lane, Map<TopicPartition, Position> starts, Map<TopicPartition, Long> next) {
+        var steps = new ArrayList<Step>();
+        starts.forEach((partition, start) -> {
+            if (next.get(partition) instanceof Long reached
+                    && lane.watch().positions().consumes(partition.topic())) {
+                steps.add(new Step(partition, start.generation(), 0, reached));
+            }
+        });
+        return steps;
     }
 
     /**
@@ -135,21 +152,24 @@ final class CatchUp {
      *
      * @param starts the offsets of the database are added to it
      */
-    private Map<TopicPartition, Long> passed(LaneProgress lane, Target target, Map<TopicPartition, Long> starts) {
-        Map<TopicPartition, Stored> known = lane.positions().stored();
-        known.keySet().removeIf(partition -> !lane.consumes(partition.topic()));
+    private Map<TopicPartition, Long> passed(Group lane, Target target, Map<TopicPartition, Position> starts) {
+        lane.watch().inspect();
+        var known = new HashMap<>(lane.watch().positions().known());
+        known.values().removeIf(Position::held);
         if (known.isEmpty()) {
             return Map.of();
         }
         var passed = new HashMap<TopicPartition, Long>();
-        try (var consumer = consumer(Map.of(ConsumerConfig.GROUP_ID_CONFIG, lane.group()))) {
+        try (var consumer = MergedRecords.consumer(
+                settings,
+                Map.of(ConsumerConfig.GROUP_ID_CONFIG, lane.positions().lane()))) {
             Map<TopicPartition, Long> ends = target.offsets(consumer, known);
             known.forEach((partition, stored) -> {
                 long end = ends.getOrDefault(partition, 0L);
                 if (stored.next() < end) {
-                    starts.put(partition, stored.next());
+                    starts.put(partition, stored);
                     passed.put(partition, end);
-                    lane.countReadAgain(end - stored.next());
+                    lane.readAgain().accept(end - stored.next());
                 }
             });
         }
@@ -160,7 +180,7 @@ final class CatchUp {
      * The group's offsets where the database is behind them, limited to the ends of the topics. A partition without a leader is left to
      * its lane, which compares when it gets the partition: it must not keep the other partitions waiting.
      */
-    static Map<TopicPartition, Long> groupOffsets(Consumer<?, ?> consumer, Map<TopicPartition, Stored> known) {
+    static Map<TopicPartition, Long> groupOffsets(Consumer<?, ?> consumer, Map<TopicPartition, Position> known) {
         Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(known.keySet(), TIMEOUT);
         var passed = new HashMap<TopicPartition, Long>();
         known.forEach((partition, stored) -> {
@@ -178,12 +198,5 @@ final class CatchUp {
     private static boolean hasLeader(Consumer<?, ?> consumer, TopicPartition partition) {
         return consumer.partitionsFor(partition.topic(), TIMEOUT).stream()
                 .anyMatch(info -> info.partition() == partition.partition() && info.leader() != null);
-    }
-
-    private KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> further) {
-        var all = new HashMap<>(settings);
-        all.remove(ConsumerConfig.GROUP_ID_CONFIG);
-        all.putAll(further);
-        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 }

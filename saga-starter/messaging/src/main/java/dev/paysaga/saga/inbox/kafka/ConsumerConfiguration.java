@@ -11,6 +11,7 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.inbox.Participants;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.Preparation;
+import dev.paysaga.saga.internal.TopicStates;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.saga.recovery.Recovery;
@@ -34,6 +35,7 @@ import org.springframework.boot.kafka.autoconfigure.DefaultKafkaConsumerFactoryC
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.kafka.core.KafkaAdmin;
@@ -41,6 +43,7 @@ import org.springframework.kafka.core.KafkaAdmin;
 /** The beans that consume events from Kafka. The inbox's auto-configuration imports them. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AccessCheckProperties.class)
+@Import(GapConfiguration.class)
 public final class ConsumerConfiguration {
 
     private static final String ENABLED = "saga.consumer.enabled";
@@ -102,12 +105,14 @@ public final class ConsumerConfiguration {
             ObjectProvider<Participant<?>> participant,
             InboxProcessor processor,
             SagaDatabase database,
+            TopicStates states,
             LaneContainers lanes) {
         return new LaneRecovery(
                 properties,
                 Participants.combine(Participants.of(participant)),
                 processor,
                 database.jdbc(),
+                states,
                 lanes.catchUp());
     }
 
@@ -176,7 +181,7 @@ public final class ConsumerConfiguration {
                 ObjectProvider<Participant<?>> participant,
                 ObjectProvider<InboxProcessor> processor,
                 CompensationLimit limit,
-                SagaDatabase database,
+                GapWatch gaps,
                 ObjectProvider<Recovery> recovery,
                 ApplicationContext context,
                 ObjectProvider<MeterRegistry> meters) {
@@ -185,7 +190,7 @@ public final class ConsumerConfiguration {
                     participant(participant),
                     processor.getObject(),
                     limit,
-                    database.jdbc(),
+                    gaps,
                     () -> recovery.ifAvailable(Recovery::begin),
                     KafkaSettings.ofConsumers(context),
                     meters.getIfAvailable(SimpleMeterRegistry::new));
@@ -213,7 +218,7 @@ public final class ConsumerConfiguration {
         Delivery sagaDelivery(ObjectProvider<OutboxRelay> relay, LaneContainers lanes, KafkaAdmin admin) {
             OutboxRelay here = relay.getIfAvailable();
             return DeliveryWatch.start(
-                    lanes::haveStarted,
+                    lanes::areConsuming,
                     here == null ? () -> 0 : here::lagSeconds,
                     GroupProgress.of(lanes),
                     admin.getConfigurationProperties());

@@ -97,10 +97,10 @@ public final class IdlePartitions {
         });
     }
 
-    /** All records before it have been processed: a failed poll sets the position back to its first record. Null if it is not known yet. */
+    /** All records before it have been processed: a failed poll sets the position back to its first record. Null if it is not known yet, or if the partition is paused until it is known. */
     private static @Nullable Long position(Consumer<?, ?> consumer, TopicPartition partition) {
         try {
-            return consumer.position(partition, Duration.ZERO);
+            return consumer.paused().contains(partition) ? null : consumer.position(partition, Duration.ZERO);
         } catch (TimeoutException notKnownYet) {
             return null;
         }

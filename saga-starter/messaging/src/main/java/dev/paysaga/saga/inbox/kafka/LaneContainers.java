@@ -11,7 +11,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,10 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.GroupProtocol;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.MicrometerConsumerListener;
@@ -46,8 +42,6 @@ record LaneContainers(
         @Nullable CatchUp catchUp) {
 
     static final LaneContainers NONE = new LaneContainers(List.of(), Set.of(), null);
-
-    private static final String READ_COMMITTED = IsolationLevel.READ_COMMITTED.toString();
 
     /**
      * The partitions of a killed replica wait this long for another one. Kafka's default of 45 s would delay orders too long; with
@@ -76,6 +70,8 @@ record LaneContainers(
     /** An idle lane compares its offsets with the database this often, since the database may have been restored. */
     private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(5);
 
+    private static final Duration BUSY_COMPARISON_INTERVAL = Duration.ofMinutes(1);
+
     /**
      * @param databaseReplaced called if the database lacks offsets that it had confirmed
      * @param consumerSettings of the application's Kafka consumers
@@ -85,45 +81,41 @@ record LaneContainers(
             Participant<?> participant,
             InboxProcessor processor,
             CompensationLimit limit,
-            JdbcOperations jdbc,
+            GapWatch gaps,
             Runnable databaseReplaced,
             Map<String, Object> consumerSettings,
             MeterRegistry meters) {
-        var retry = new BlockingRetry(
-                properties.consumer().firstBackOff(), properties.consumer().maxBackOff());
         var containers = new ArrayList<LaneContainer>();
         var topics = new HashSet<String>();
-        var allProgress = new ArrayList<LaneProgress>();
+        var groups = new ArrayList<CatchUp.Group>();
         for (Lane lane : Lane.values()) {
             Set<String> ofLane = participant.topics().getOrDefault(lane, Set.of());
             topics.addAll(ofLane);
             if (!ofLane.isEmpty()) {
+                GroupWatch watch = gaps.addLane(
+                        group(properties, lane), ofLane, records -> lane.run(() -> processor.process(records)));
+                Counter readAgain = readAgain(lane, meters);
                 var progress = new LaneProgress(
-                        lane,
-                        ofLane,
-                        new LanePositions(jdbc, group(properties, lane)),
-                        databaseReplaced,
-                        readAgain(lane, meters));
-                allProgress.add(progress);
+                        lane, watch.positions(), BUSY_COMPARISON_INTERVAL, databaseReplaced, readAgain::increment);
+                groups.add(new CatchUp.Group(watch, readAgain::increment));
                 int maxPollRecords = properties.consumer().maxPollRecords();
                 int maxPoll = lane == Lane.COMPENSATION ? limit.limitPoll(maxPollRecords) : maxPollRecords;
-                var listener = new LaneListener(lane, processor, limit, progress, new Pacer(maxPoll));
+                var listener = new LaneListener(lane, processor, limit, progress, watch, new Pacer(maxPoll));
                 Gauge.builder("paysaga.lane.stuck", listener, LaneListener::stuckSeconds)
                         .description("How long a lane has made no progress; 0 while it does")
                         .baseUnit("seconds")
                         .tag("lane", name(lane))
                         .register(meters);
                 var settings = new ContainerProperties(ofLane.toArray(String[]::new));
-                settings.setConsumerRebalanceListener(progress);
                 settings.setIdleEventInterval(COMPARISON_INTERVAL.toMillis());
                 settings.setIdleBeforeDataMultiplier(1);
                 var consumers = consumers(group(properties, lane), maxPoll, consumerSettings, meters);
                 containers.add(new LaneContainer(
-                        lane, listener, container(properties, lane, listener, settings, consumers, retry)));
+                        lane, listener, container(properties, lane, listener, settings, consumers, progress)));
             }
         }
         var catchUp = new CatchUp(
-                processor, allProgress, consumerSettings, properties.consumer().maxPollRecords());
+                processor, groups, consumerSettings, properties.consumer().maxPollRecords());
         return new LaneContainers(List.copyOf(containers), Set.copyOf(topics), catchUp);
     }
 
@@ -133,8 +125,11 @@ record LaneContainers(
         }
     }
 
-    boolean haveStarted() {
-        return containers.stream().allMatch(lane -> lane.container().isRunning());
+    /** Whether all lanes run, and none waits for events that Kafka has lost. */
+    boolean areConsuming() {
+        return containers.stream()
+                .allMatch(
+                        lane -> lane.container().isRunning() && !lane.listener().waitsForLostEvents());
     }
 
     private static Counter readAgain(Lane lane, MeterRegistry meters) {
@@ -158,7 +153,7 @@ record LaneContainers(
             LaneListener listener,
             ContainerProperties settings,
             ConsumerFactory<byte[], byte[]> consumers,
-            BlockingRetry retry) {
+            LaneProgress progress) {
         String group = group(properties, lane);
         settings.setGroupId(group);
         settings.setAckMode(AckMode.TIME);
@@ -170,7 +165,7 @@ record LaneContainers(
         settings.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
         var idle = new IdlePartitions();
         idle.watch(settings, listener);
-        var container = new ConcurrentMessageListenerContainer<>(consumers, settings);
+        var container = PlacedContainers.of(consumers, settings, progress, properties.consumer());
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ListenerContainerPartitionIdleEvent partition) {
                 idle.commit(partition);
@@ -184,27 +179,19 @@ record LaneContainers(
         });
         container.setBeanName(group);
         container.setConcurrency(properties.consumer().concurrency());
-        container.setCommonErrorHandler(retry);
         return container;
     }
 
     private static ConsumerFactory<byte[], byte[]> consumers(
             String group, int maxPollRecords, Map<String, Object> consumerSettings, MeterRegistry meters) {
-        var settings = new HashMap<>(consumerSettings);
+        Map<String, Object> settings = PlacedContainers.settings(consumerSettings);
         if (!isSetByBroker(settings)) {
             settings.putIfAbsent(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, SESSION_TIMEOUT_MS);
         }
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, group);
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
-        settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        // Kafka's default would deliver the records of aborted transactions.
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, READ_COMMITTED);
         settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, maxPollRecords);
-        // A group without offsets starts from the beginning, so that it misses nothing; the inbox drops duplicates.
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         var consumers = new DefaultKafkaConsumerFactory<byte[], byte[]>(settings);
         consumers.addListener(new MicrometerConsumerListener<>(meters));
         return consumers;

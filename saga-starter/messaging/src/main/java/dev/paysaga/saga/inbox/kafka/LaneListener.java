@@ -30,6 +30,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     private final InboxProcessor processor;
     private final CompensationLimit limit;
     private final LaneProgress progress;
+    private final GroupWatch watch;
     private final Pacer pacer;
 
     /** By partition, since polls of other partitions may succeed on the same thread. */
@@ -46,7 +47,14 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
      */
     record Failure(long sinceNanos, long lastNanos, String reason) {}
 
-    LaneListener(Lane lane, InboxProcessor processor, CompensationLimit limit, LaneProgress progress, Pacer pacer) {
+    LaneListener(
+            Lane lane,
+            InboxProcessor processor,
+            CompensationLimit limit,
+            LaneProgress progress,
+            GroupWatch watch,
+            Pacer pacer) {
+        this.watch = watch;
         this.lane = lane;
         this.processor = processor;
         this.limit = limit;
@@ -89,13 +97,17 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
 
     private void process(List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
         List<Step> steps = progress.steps(poll);
-        lane.run(() -> processor.process(poll, beforeWork, progress.position(steps)));
+        lane.run(() -> processor.process(watch.withoutRepeats(poll), beforeWork, progress.position(steps)));
         progress.processed(steps);
     }
 
     /** Called while no poll is in progress, so that the lane's position can be compared with the one in the database. */
     void onIdle(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
         progress.compare(consumer, partitions);
+    }
+
+    boolean waitsForLostEvents() {
+        return watch.hasHeldPartitions();
     }
 
     /** No event reaches this lane, for example because its consumers could not be created or may not read. */
@@ -115,7 +127,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
         return stopFailure.get();
     }
 
-    /** Why this lane makes no progress: its consumers, or else the partition that has failed longest; null if all is well. */
+    /** Why this lane makes no progress: its consumers, or else the partition that has failed or waited longest; null if all is well. */
     @Nullable
     Failure failure() {
         Failure stopped = stopFailure.get();
@@ -124,7 +136,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
         }
         long now = System.nanoTime();
         failures.values().removeIf(failure -> now - failure.lastNanos() > STALE_NANOS);
-        return failures.values().stream()
+        return Stream.concat(failures.values().stream(), progress.placement().waiting().stream())
                 .max(Comparator.comparingLong(failure -> now - failure.sinceNanos()))
                 .orElse(null);
     }

@@ -8,49 +8,43 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The table {@code lane_positions}: the offset up to which the database has the effects, for each partition of one lane. */
 final class LanePositions {
 
-    /**
-     * Compares and stores in one statement. Rows are locked in the order of their keys. A position never decreases: a replica that
-     * has lost its partition may commit late.
-     */
-    private static final String ADVANCE = """
-            with step as (
-                select * from unnest(?::text[], ?::int[], ?::bigint[], ?::bigint[]) as s (topic, partition, confirmed, next)
-            ), behind as (
-                select p.topic, p.partition, p.next_offset, p.updated_at
-                  from lane_positions p join step s on s.topic = p.topic and s.partition = p.partition
-                 where p.lane = ? and p.next_offset < s.confirmed
-            ), stored as (
-                insert into lane_positions as p (lane, topic, partition, next_offset)
-                select ?, s.topic, s.partition, s.next
-                  from step s
-                 where not exists (select from behind b where b.topic = s.topic and b.partition = s.partition)
-                   and not exists (select from lane_positions known
-                                    where known.lane = ? and known.topic = s.topic and known.partition = s.partition
-                                      and known.next_offset >= s.next)
-                 order by s.topic, s.partition
-                on conflict (lane, topic, partition) do update
-                   set next_offset = excluded.next_offset, updated_at = now()
-                 where p.next_offset < excluded.next_offset
-            )
-            select topic, partition, next_offset, updated_at from behind
+    /** The partitions whose position is lower than confirmed, or was set or deleted since the lane was placed by it. */
+    private static final String BEHIND = """
+            select s.topic, s.partition, coalesce(p.next_offset, s.confirmed), coalesce(p.updated_at, now())
+            from unnest(?::text[], ?::int[], ?::bigint[], ?::bigint[]) as s (topic, partition, generation, confirmed)
+            left join lane_positions p on p.lane = ? and p.topic = s.topic and p.partition = s.partition
+            where p.generation is distinct from s.generation or p.next_offset < s.confirmed
             """;
 
-    private static final String BEHIND = """
-            select p.topic, p.partition, p.next_offset, p.updated_at
-              from unnest(?::text[], ?::int[], ?::bigint[]) as s (topic, partition, confirmed)
-              join lane_positions p on p.topic = s.topic and p.partition = s.partition
-             where p.lane = ? and p.next_offset < s.confirmed
+    /**
+     * An upsert, because that locks rows in the order of their keys. A position never decreases: a replica that has lost its partition
+     * may commit late.
+     */
+    private static final String STORE = """
+            insert into lane_positions as p (lane, topic, partition, generation, next_offset)
+            select known.lane, s.topic, s.partition, s.generation, s.next
+            from unnest(?::text[], ?::int[], ?::bigint[], ?::bigint[], ?::bigint[])
+                 as s (topic, partition, generation, confirmed, next)
+            join lane_positions known on known.lane = ? and known.topic = s.topic and known.partition = s.partition
+            where known.generation = s.generation and known.next_offset >= s.confirmed and known.next_offset < s.next
+            order by s.topic, s.partition
+            on conflict (lane, topic, partition) do update
+                set next_offset = excluded.next_offset, updated_at = now()
+                where p.generation = excluded.generation and p.next_offset < excluded.next_offset
             """;
+
+    /** Compares and stores in one statement. */
+    private static final String ADVANCE = "with stored as (" + STORE + ")\n" + BEHIND;
 
     private final JdbcOperations jdbc;
     private final String lane;
@@ -64,31 +58,27 @@ final class LanePositions {
     /**
      * The progress in one partition.
      *
+     * @param generation of the position that the lane was placed by
      * @param confirmed the offset that the database had stored; if it has a lower one now, it was replaced by an older copy
      * @param next the offset to store with this transaction
      */
-    record Step(TopicPartition partition, long confirmed, long next) {}
+    record Step(TopicPartition partition, long generation, long confirmed, long next) {
+
+        Step withoutProgress() {
+            return new Step(partition, generation, confirmed, confirmed);
+        }
+    }
 
     String lane() {
         return lane;
     }
 
-    /**
-     * A row of the table.
-     *
-     * @param next the first offset whose effects the database lacks
-     * @param passed the end of an earlier catch-up that was interrupted; 0 if there was none
-     */
-    record Stored(long next, long passed) {}
-
-    Map<TopicPartition, Stored> stored() {
-        Map<TopicPartition, Stored> stored = new HashMap<>();
+    Map<TopicPartition, Position> stored() {
+        Map<TopicPartition, Position> stored = new HashMap<>();
         jdbc.query(
-                "select topic, partition, next_offset, coalesce(passed, 0) from lane_positions where lane = ?",
+                "select * from lane_positions where lane = ?",
                 row -> {
-                    stored.put(
-                            new TopicPartition(row.getString(1), row.getInt(2)),
-                            new Stored(row.getLong(3), row.getLong(4)));
+                    stored.put(new TopicPartition(row.getString("topic"), row.getInt("partition")), Position.read(row));
                 },
                 lane);
         return stored;
@@ -121,43 +111,40 @@ final class LanePositions {
     void advance(Collection<Step> steps) {
         if (!steps.isEmpty()) {
             var trip = new RoundTrip(jdbc);
-            refuseRows(ADVANCE, advanced(steps), trip);
+            refuseRows(
+                    ADVANCE,
+                    Stream.concat(advanced(steps).stream(), compared(steps).stream())
+                            .toList(),
+                    trip);
             trip.send();
         }
     }
 
     /** Has the round trip throw {@link DatabaseBehind} if the database has a lower offset than it confirmed. */
     void compare(Collection<Step> steps, RoundTrip trip) {
-        refuseRows(
-                BEHIND,
-                List.of(
-                        column(steps, String[]::new, step -> step.partition().topic()),
-                        column(steps, Integer[]::new, step -> step.partition().partition()),
-                        column(steps, Long[]::new, Step::confirmed),
-                        lane),
-                trip);
+        refuseRows(BEHIND, compared(steps), trip);
     }
 
     /** Stores the progress of the lane when this round trip is sent, except for partitions with a lower offset than confirmed. */
     void store(Collection<Step> steps, RoundTrip trip) {
         if (!steps.isEmpty()) {
-            trip.update(ADVANCE, advanced(steps).toArray());
+            trip.update(STORE, advanced(steps).toArray());
         }
     }
 
-    private List<Object> advanced(Collection<Step> steps) {
-        List<Step> sorted = steps.stream()
-                .sorted(Comparator.comparing((Step step) -> step.partition().topic())
-                        .thenComparing(step -> step.partition().partition()))
-                .toList();
+    private List<Object> compared(Collection<Step> steps) {
         return List.of(
-                column(sorted, String[]::new, step -> step.partition().topic()),
-                column(sorted, Integer[]::new, step -> step.partition().partition()),
-                column(sorted, Long[]::new, Step::confirmed),
-                column(sorted, Long[]::new, Step::next),
-                lane,
-                lane,
+                column(steps, String[]::new, step -> step.partition().topic()),
+                column(steps, Integer[]::new, step -> step.partition().partition()),
+                column(steps, Long[]::new, Step::generation),
+                column(steps, Long[]::new, Step::confirmed),
                 lane);
+    }
+
+    private List<Object> advanced(Collection<Step> steps) {
+        var parameters = new ArrayList<>(compared(steps));
+        parameters.add(parameters.size() - 1, column(steps, Long[]::new, Step::next));
+        return parameters;
     }
 
     /** @param sql finds the partitions of which the database has a lower offset */

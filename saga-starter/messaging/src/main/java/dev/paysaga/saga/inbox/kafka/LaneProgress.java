@@ -6,14 +6,14 @@ import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.PollPosition;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
-import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -31,6 +31,8 @@ import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
  * stored its offsets. It compares when a partition is assigned, while the lane is idle, and with each poll. If the database is
  * behind, the lane reads again from the database's offset; it never skips records.
  *
+ * <p>{@link Placement} decides where a partition begins, and pauses it while Kafka lacks its next records.
+ *
  * <p>Events that are read again although they took effect are duplicates to the inbox.
  */
 final class LaneProgress implements ConsumerAwareRebalanceListener {
@@ -44,10 +46,15 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     private static final Logger log = LoggerFactory.getLogger(LaneProgress.class);
 
     private final Lane lane;
-    private final Set<String> topics;
+    private final GroupPositions group;
     private final LanePositions positions;
+    private final Placement placement;
+    private final Duration comparisonInterval;
     private final Runnable databaseReplaced;
-    private final Counter readAgain;
+    private final LongConsumer readAgain;
+
+    /** Each consumer has a thread of its own. */
+    private final ThreadLocal<Long> comparedNanos = ThreadLocal.withInitial(System::nanoTime);
 
     /** The next offsets that the database has confirmed to this process. */
     private final Map<TopicPartition, Long> confirmed = new ConcurrentHashMap<>();
@@ -57,29 +64,28 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     private volatile long storedNanos = System.nanoTime();
 
-    /** @param databaseReplaced called if the database lacks offsets that it had confirmed */
-    LaneProgress(Lane lane, Set<String> topics, LanePositions positions, Runnable databaseReplaced, Counter readAgain) {
-        this.databaseReplaced = databaseReplaced;
+    /**
+     * @param comparisonInterval how often a consumer stores the offsets of all its partitions, which may have moved without an event
+     * @param databaseReplaced called if the database lacks offsets that it had confirmed
+     * @param readAgain counts events
+     */
+    LaneProgress(
+            Lane lane,
+            GroupPositions group,
+            Duration comparisonInterval,
+            Runnable databaseReplaced,
+            LongConsumer readAgain) {
         this.lane = lane;
-        this.topics = Set.copyOf(topics);
-        this.positions = positions;
+        this.group = group;
+        this.positions = group.table();
+        this.placement = new Placement(group);
+        this.comparisonInterval = comparisonInterval;
+        this.databaseReplaced = databaseReplaced;
         this.readAgain = readAgain;
     }
 
-    String group() {
-        return positions.lane();
-    }
-
-    boolean consumes(String topic) {
-        return topics.contains(topic);
-    }
-
-    LanePositions positions() {
-        return positions;
-    }
-
-    void countReadAgain(long events) {
-        readAgain.increment(events);
+    Placement placement() {
+        return placement;
     }
 
     /** The progress that a poll makes in each of its partitions. */
@@ -89,7 +95,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
             var partition = new TopicPartition(event.topic(), event.partition());
             Step before = steps.get(partition);
             long from = before == null ? confirmed.getOrDefault(partition, event.offset()) : before.confirmed();
-            steps.put(partition, new Step(partition, from, event.offset() + 1));
+            steps.put(partition, new Step(partition, placement.generation(partition), from, event.offset() + 1));
         }
         return List.copyOf(steps.values());
     }
@@ -98,9 +104,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
         return new PollPosition() {
             @Override
             public void compare() {
-                positions.advance(steps.stream()
-                        .map(step -> new Step(step.partition(), step.confirmed(), step.confirmed()))
-                        .toList());
+                positions.advance(steps.stream().map(Step::withoutProgress).toList());
             }
 
             @Override
@@ -144,17 +148,20 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     /**
      * Lets the lane read again from the database's offsets. If the database had confirmed higher ones to this process, it was
-     * replaced, and all lanes wait for a recovery.
+     * replaced, and all lanes wait for a recovery. A partition whose position was set is placed again before the next poll.
      */
     void goBack(DatabaseBehind behind) {
-        if (behind.known().keySet().stream().anyMatch(confirmed::containsKey)) {
+        lane.run(group::read);
+        var lower = new HashMap<>(behind.known());
+        lower.keySet().removeIf(partition -> !placement.isCurrent(partition));
+        if (lower.keySet().stream().anyMatch(confirmed::containsKey)) {
             databaseReplaced.run();
         }
-        behind.known().forEach((partition, known) -> {
+        lower.forEach((partition, known) -> {
             Long before = processed.put(partition, known);
             confirmed.put(partition, known);
             long events = before == null ? 0 : before - known;
-            countReadAgain(Math.max(1, events));
+            readAgain.accept(Math.max(1, events));
             log.warn(
                     "The database has the effects of {} only up to offset {}, and this lane had reached {}; it reads again from"
                             + " there. This is normal after a restore from a backup and, with few events, after a crash",
@@ -180,8 +187,25 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     @Override
     public void onPartitionsAssigned(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
-        forget(partitions);
-        compare(consumer, partitions);
+        placement.assigned(partitions);
+        place(consumer, partitions);
+    }
+
+    /** Must be called on the consumer's thread, while all records that it has returned are processed or will be fetched again. */
+    void beforePoll(Consumer<?, ?> consumer) {
+        place(consumer, placement.due(consumer));
+        if (System.nanoTime() - comparedNanos.get() > comparisonInterval.toNanos()) {
+            comparedNanos.set(System.nanoTime());
+            compare(consumer, consumer.assignment());
+        }
+    }
+
+    private void place(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+        if (!partitions.isEmpty()) {
+            forget(partitions);
+            lane.run(() -> placement.place(consumer, partitions));
+            compare(consumer, partitions);
+        }
     }
 
     @Override
@@ -195,12 +219,13 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
         } catch (RuntimeException e) {
             log.debug("Could not store the offsets of {}; the next consumer reads a few events again", partitions, e);
         }
-        forget(partitions);
+        onPartitionsLost(consumer, partitions);
     }
 
     @Override
     public void onPartitionsLost(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
         forget(partitions);
+        placement.forget(partitions);
     }
 
     /**
@@ -211,6 +236,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     void compare(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
         try {
             List<Step> steps = partitions.stream()
+                    .filter(placement::isPlaced)
                     .map(partition -> step(partition, consumer.position(partition, TIMEOUT)))
                     .toList();
             steps.forEach(step -> processed.put(step.partition(), step.next()));
@@ -234,7 +260,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     }
 
     private Step step(TopicPartition partition, long next) {
-        return new Step(partition, confirmed.getOrDefault(partition, next), next);
+        return new Step(partition, placement.generation(partition), confirmed.getOrDefault(partition, next), next);
     }
 
     private void forget(Collection<TopicPartition> partitions) {

@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Participant;
+import dev.paysaga.saga.internal.TopicStates;
 import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class LaneRecovery implements ConsumedLog {
     private final List<LanePositions> positions = new ArrayList<>();
     private final InboxProcessor processor;
     private final JdbcOperations jdbc;
+    private final TopicStates states;
     private final @Nullable CatchUp catchUp;
 
     /** @param catchUp null if this replica's consumers are disabled */
@@ -35,6 +37,7 @@ final class LaneRecovery implements ConsumedLog {
             Participant<?> participant,
             InboxProcessor processor,
             JdbcOperations jdbc,
+            TopicStates states,
             @Nullable CatchUp catchUp) {
         participant.topics().forEach((lane, ofLane) -> {
             topics.addAll(ofLane);
@@ -42,6 +45,7 @@ final class LaneRecovery implements ConsumedLog {
         });
         this.processor = processor;
         this.jdbc = jdbc;
+        this.states = states;
         this.catchUp = catchUp;
     }
 
@@ -50,10 +54,17 @@ final class LaneRecovery implements ConsumedLog {
         return topics;
     }
 
+    /** Leaves out positions that Kafka's present records do not belong to. The consumers may be disabled, and not have noticed that. */
     @Override
     public Map<TopicPartition, Long> positions() {
+        var stored = new HashMap<TopicPartition, Position>();
+        positions.forEach(lane -> stored.putAll(lane.stored()));
         var next = new HashMap<TopicPartition, Long>();
-        positions.forEach(lane -> lane.stored().forEach((partition, stored) -> next.put(partition, stored.next())));
+        stored.forEach((partition, position) -> next.put(partition, position.next()));
+        states.read(topics)
+                .forEach((topic, state) -> Gap.find(GroupPositions.of(topic, stored), state)
+                        .ifPresent(gap ->
+                                gap.partitions().forEach(number -> next.remove(new TopicPartition(topic, number)))));
         return next;
     }
 

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
@@ -49,6 +51,18 @@ final class MergedRecords {
             consumer.seek(partition, start);
             waiting.put(partition, new ArrayDeque<>());
         });
+    }
+
+    /**
+     * A consumer that commits nothing, and fails instead of jumping over deleted records.
+     *
+     * @param settings of the application's Kafka consumers
+     */
+    static Consumer<byte[], byte[]> consumer(Map<String, Object> settings, Map<String, Object> further) {
+        Map<String, Object> all = PlacedContainers.settings(settings);
+        all.remove(ConsumerConfig.GROUP_ID_CONFIG);
+        all.putAll(further);
+        return new KafkaConsumer<>(all);
     }
 
     /**

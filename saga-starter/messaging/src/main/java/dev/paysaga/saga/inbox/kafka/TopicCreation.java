@@ -1,6 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
+import dev.paysaga.saga.internal.TopicStates;
 import dev.paysaga.wire.AdminClients;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +86,17 @@ final class TopicCreation {
             }
         } catch (ExecutionException | TimeoutException e) {
             throw new KafkaException("could not create topics: " + e.getMessage(), e);
+        }
+    }
+
+    /** Creates topics that were deleted while the service runs, as when Kafka has lost its data. */
+    void runIfAnyIsMissing(TopicStates states) {
+        try {
+            if (states.isAnyMissing(topics)) {
+                run();
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.paysaga.saga.inbox.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.saga.inbox.kafka.LanePositions.Stored;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -18,6 +18,7 @@ class CatchUpTest {
     void a_partition_without_a_leader_does_not_hold_up_the_others() {
         var led = new TopicPartition("sales", 0);
         var leaderless = new TopicPartition("sales", 1);
+        var stored = new Position(5, 0, "id", 0, 0, false, Instant.EPOCH);
         var none = new Node[0];
         try (var consumer = new MockConsumer<byte[], byte[]>("earliest")) {
             consumer.updatePartitions(
@@ -30,7 +31,7 @@ class CatchUpTest {
             // Asking for the end of the other partition fails, as with a real broker.
             consumer.updateEndOffsets(Map.of(led, 9L));
 
-            assertThat(CatchUp.groupOffsets(consumer, Map.of(led, new Stored(5, 0), leaderless, new Stored(5, 0))))
+            assertThat(CatchUp.groupOffsets(consumer, Map.of(led, stored, leaderless, stored)))
                     .isEqualTo(Map.of(led, 7L));
         }
     }

@@ -34,6 +34,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** One replica of the tallying service as it runs: Spring Boot, PostgreSQL, Kafka. */
@@ -44,6 +45,9 @@ final class Replica implements AutoCloseable {
 
     /** Property with the broker's address for the test's own clients, if the service needs a login. */
     static final String PLAIN_BROKER = "test.plain-broker";
+
+    /** Property with a topic that counts as one to which others write. */
+    static final String OPEN_TOPIC = "test.open-topic";
 
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(1);
 
@@ -72,8 +76,8 @@ final class Replica implements AutoCloseable {
         }
 
         @Bean
-        Counters counters() {
-            return new Counters();
+        Counters counters(Environment environment) {
+            return new Counters(environment.getProperty(OPEN_TOPIC, ""));
         }
     }
 

@@ -1,0 +1,255 @@
+package dev.paysaga.saga.inbox.kafka;
+
+import dev.paysaga.saga.inbox.kafka.Gap.Cause;
+import dev.paysaga.saga.inbox.kafka.Gap.Finding;
+import dev.paysaga.saga.inbox.kafka.PositionChanges.End;
+import dev.paysaga.saga.internal.TopicState;
+import dev.paysaga.saga.internal.TopicStates;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.transaction.support.TransactionOperations;
+
+/**
+ * Keeps the stored positions of a consumer group true to its topics. Each partition gets a position with the topic's id. A position that
+ * no longer fits opens a {@link Gap}, and its partition is held until {@link GapRepair} releases it.
+ */
+final class GroupPositions {
+
+    /** A truncated partition is read again from this long before the last time that the group had read it all. */
+    private static final Duration CLOCK_DIFFERENCE = Duration.ofHours(1);
+
+    private static final Logger log = LoggerFactory.getLogger(GroupPositions.class);
+
+    private final String group;
+    private final Set<String> topics;
+    private final Consumer<String> topicReplaced;
+    private final TopicStates states;
+    private final TransactionOperations transaction;
+    private final LanePositions table;
+    private final PositionChanges changes;
+    private final GapTable gaps;
+
+    private final Object reading = new Object();
+    private volatile Map<TopicPartition, Position> known = Map.of();
+    private volatile List<End> ends = List.of();
+
+    /** @param topicReplaced called when a topic begins to use its offsets again, in the transaction that notes it */
+    GroupPositions(
+            String group,
+            Set<String> topics,
+            Consumer<String> topicReplaced,
+            TopicStates states,
+            JdbcOperations jdbc,
+            TransactionOperations transaction) {
+        this.group = group;
+        this.topics = Set.copyOf(topics);
+        this.topicReplaced = topicReplaced;
+        this.states = states;
+        this.transaction = transaction;
+        this.table = new LanePositions(jdbc, group);
+        this.changes = new PositionChanges(jdbc, group);
+        this.gaps = new GapTable(jdbc, group);
+    }
+
+    String group() {
+        return group;
+    }
+
+    boolean consumes(String topic) {
+        return topics.contains(topic);
+    }
+
+    LanePositions table() {
+        return table;
+    }
+
+    /** As of the last {@link #read}. */
+    Map<TopicPartition, Position> known() {
+        return known;
+    }
+
+    /** As of the last {@link #inspect}. */
+    List<End> ends() {
+        return ends;
+    }
+
+    Map<TopicPartition, Position> read() {
+        synchronized (reading) {
+            Map<TopicPartition, Position> stored = table.stored();
+            stored.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+            known = Map.copyOf(stored);
+            return known;
+        }
+    }
+
+    /** Compares the positions with the broker, and returns them as they are afterwards. */
+    synchronized Map<TopicPartition, Position> inspect() {
+        Map<TopicPartition, Position> before = read();
+        Map<String, TopicState> present = states.read(topics);
+        var reached = new ArrayList<End>();
+        boolean changed = false;
+        for (var topic : present.entrySet()) {
+            Map<Integer, Position> positions = of(topic.getKey(), before);
+            changed |= inspect(topic.getKey(), positions, topic.getValue());
+            topic.getValue().ends().forEach((partition, end) -> {
+                if (positions.get(partition) instanceof Position position) {
+                    reached.add(new End(new TopicPartition(topic.getKey(), partition), position.generation(), end));
+                }
+            });
+        }
+        ends = List.copyOf(reached);
+        // A new position may have a gap at once, and a topic may have gaps of two kinds.
+        return changed ? inspect() : before;
+    }
+
+    /** Opens a gap in partitions whose records were replaced by others, which their offsets alone may not show. */
+    synchronized void diverged(Collection<TopicPartition> partitions) {
+        Map<TopicPartition, Position> before = inspect();
+        states.read(topics).forEach((topic, state) -> {
+            Map<Integer, Position> positions = of(topic, before);
+            Set<Integer> affected = partitions.stream()
+                    .filter(partition -> partition.topic().equals(topic))
+                    .filter(partition -> before.get(partition) instanceof Position position && !position.held())
+                    .map(TopicPartition::partition)
+                    .collect(Collectors.toSet());
+            if (!affected.isEmpty()) {
+                open(topic, new Finding(Cause.TRUNCATED, affected), positions, state);
+            }
+        });
+    }
+
+    /** @return whether positions have changed */
+    private boolean inspect(String topic, Map<Integer, Position> positions, TopicState state) {
+        Finding finding = Gap.find(positions, state).orElse(null);
+        if (finding != null) {
+            open(topic, finding, positions, state);
+            return true;
+        }
+        List<Integer> missing = IntStream.range(0, state.partitions())
+                .filter(partition -> !positions.containsKey(partition))
+                .boxed()
+                .toList();
+        if (missing.isEmpty() && positions.values().stream().allMatch(position -> position.topicId() != null)) {
+            return false;
+        }
+        complete(topic, missing, positions, state);
+        return true;
+    }
+
+    /**
+     * A partition that was added to a known topic is read from its beginning: the group's offset may be from after the backup that this
+     * database was restored from. Other partitions without a position begin where the group is.
+     */
+    private void complete(String topic, List<Integer> missing, Map<Integer, Position> positions, TopicState state) {
+        int highest = positions.keySet().stream().max(Integer::compare).orElse(Integer.MAX_VALUE);
+        Map<TopicPartition, Long> committed = missing.isEmpty() ? Map.of() : states.committed(group);
+        transaction.executeWithoutResult(status -> {
+            changes.lock(topic);
+            changes.adopt(topic, state.id());
+            for (int number : missing) {
+                var partition = new TopicPartition(topic, number);
+                if (number > highest) {
+                    changes.add(partition, state.id(), 0, readUpTo(positions.values()));
+                } else if (committed.get(partition) instanceof Long next) {
+                    changes.add(partition, state.id(), next, null);
+                } else {
+                    changes.add(partition, state.id(), state.firsts().getOrDefault(number, 0L), Instant.now());
+                }
+            }
+            if (!missing.isEmpty() && missing.getLast() > highest) {
+                // Keys have moved between partitions, so only their times give the order of unread events.
+                changes.catchUpTo(topic, state);
+                log.info("Topic {} has {} partitions now; {} reads the new ones too", topic, state.partitions(), group);
+            }
+        });
+    }
+
+    private void open(String topic, Finding finding, Map<Integer, Position> positions, TopicState state) {
+        Cause cause = finding.cause();
+        Instant since = readUpTo(
+                cause == Cause.RECREATED
+                        ? positions.values()
+                        : finding.partitions().stream().map(positions::get).toList());
+        List<TopicPartition> partitions = finding.partitions().stream()
+                .sorted()
+                .map(number -> new TopicPartition(topic, number))
+                .toList();
+        Map<TopicPartition, Long> rereadFrom =
+                cause == Cause.TRUNCATED ? states.offsetsAt(partitions, since.minus(CLOCK_DIFFERENCE)) : Map.of();
+
+        transaction.executeWithoutResult(status -> {
+            if (cause != Cause.DELETED) {
+                topicReplaced.accept(topic);
+            }
+            if (hasMoved(cause, positions, changes.lock(topic), finding.partitions())) {
+                status.setRollbackOnly();
+                return;
+            }
+            UUID gap = gaps.open(topic, cause, since);
+            if (cause == Cause.RECREATED) {
+                changes.delete(topic);
+                partitions.forEach(partition -> changes.add(partition, state.id(), 0, since));
+            }
+            for (TopicPartition partition : partitions) {
+                long next = switch (cause) {
+                    case RECREATED -> 0;
+                    case DELETED -> state.firsts().getOrDefault(partition.partition(), 0L);
+                    case TRUNCATED ->
+                        rereadFrom.getOrDefault(partition, state.ends().getOrDefault(partition.partition(), 0L));
+                };
+                changes.hold(partition, next, gap);
+            }
+            log.warn(
+                    "{}: {} may lack events of topic {} since {}. Its partitions {} wait until they are published again",
+                    cause.text,
+                    group,
+                    topic,
+                    since,
+                    finding.partitions());
+        });
+    }
+
+    /** Whether another replica has acted on the positions, or a lane has passed records that seemed to be unread. */
+    private static boolean hasMoved(
+            Cause cause, Map<Integer, Position> read, Map<Integer, Position> locked, Set<Integer> affected) {
+        return read.entrySet().stream()
+                .anyMatch(before -> !(locked.get(before.getKey()) instanceof Position now)
+                        || now.generation() != before.getValue().generation()
+                        || (cause == Cause.DELETED
+                                && affected.contains(before.getKey())
+                                && now.next() != before.getValue().next()));
+    }
+
+    private static Instant readUpTo(Collection<? extends @Nullable Position> positions) {
+        return positions.stream()
+                .map(position -> position == null ? Instant.EPOCH : position.readUpTo())
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    static Map<Integer, Position> of(String topic, Map<TopicPartition, Position> positions) {
+        var ofTopic = new HashMap<Integer, Position>();
+        positions.forEach((partition, position) -> {
+            if (partition.topic().equals(topic)) {
+                ofTopic.put(partition.partition(), position);
+            }
+        });
+        return ofTopic;
+    }
+}

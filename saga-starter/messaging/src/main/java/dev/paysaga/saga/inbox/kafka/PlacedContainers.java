@@ -1,0 +1,64 @@
+package dev.paysaga.saga.inbox.kafka;
+
+import dev.paysaga.saga.SagaProperties;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.listener.BatchInterceptor;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
+
+/** Makes listener containers whose consumers read only where their {@link LaneProgress} puts them. */
+final class PlacedContainers {
+
+    /** With Kafka's five minutes, a producer could write to a new partition for that long before it is read. */
+    private static final String METADATA_MAX_AGE_MS = "5000";
+
+    private PlacedContainers() {}
+
+    /** The application's settings, with those that such a consumer needs. */
+    static Map<String, Object> settings(Map<String, Object> ofApplication) {
+        var settings = new HashMap<>(ofApplication);
+        settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
+        settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
+        settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        // Kafka's default would deliver the records of aborted transactions.
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_COMMITTED.toString());
+        // A reset would skip or repeat records unnoticed.
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        // The broker would create a deleted topic with its own number of partitions.
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        return settings;
+    }
+
+    /** @param consumers with the {@link #settings} */
+    static ConcurrentMessageListenerContainer<byte[], byte[]> of(
+            ConsumerFactory<byte[], byte[]> consumers,
+            ContainerProperties properties,
+            LaneProgress progress,
+            SagaProperties.Consumer backOff) {
+        properties.setConsumerRebalanceListener(progress);
+        var container = new ConcurrentMessageListenerContainer<>(consumers, properties);
+        container.setCommonErrorHandler(new BlockingRetry(backOff.firstBackOff(), backOff.maxBackOff(), progress));
+        container.setBatchInterceptor(new BatchInterceptor<>() {
+            /** Spring calls this before each poll. */
+            @Override
+            public void setupThreadState(Consumer<?, ?> consumer) {
+                progress.beforePoll(consumer);
+            }
+
+            @Override
+            public ConsumerRecords<byte[], byte[]> intercept(
+                    ConsumerRecords<byte[], byte[]> records, Consumer<byte[], byte[]> consumer) {
+                return records;
+            }
+        });
+        return container;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.paysaga.saga.internal;
+
+import dev.paysaga.wire.AdminClients;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/**
+ * Asks the broker for topic ids and offsets. That needs DESCRIBE, which READ and WRITE both imply. All methods throw {@link
+ * KafkaException} if the broker does not respond or refuses.
+ */
+public final class TopicStates implements AutoCloseable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final AdminClients admins;
+
+    /** @param settings of a consumer or producer, whose login is used */
+    public TopicStates(Map<String, Object> settings) {
+        var all = new HashMap<>(settings);
+        all.remove(CommonClientConfigs.CLIENT_ID_CONFIG);
+        all.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
+        all.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
+        this.admins = new AdminClients(all);
+    }
+
+    /** The ids of those of these topics that exist. */
+    public Map<String, String> ids(Collection<String> topics) {
+        return describe(topics).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, topic -> topic.getValue().topicId().toString()));
+    }
+
+    /** Those of these topics that exist. */
+    public Map<String, TopicState> read(Collection<String> topics) {
+        Map<String, TopicDescription> described = describe(topics);
+        List<TopicPartition> led = described.values().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.leader() != null
+                                && !partition.leader().isEmpty())
+                        .map(partition -> new TopicPartition(topic.name(), partition.partition())))
+                .toList();
+        Map<TopicPartition, Long> firsts = offsets(led, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = offsets(led, OffsetSpec.latest());
+
+        var states = new HashMap<String, TopicState>();
+        described.forEach((name, topic) -> states.put(
+                name,
+                new TopicState(
+                        topic.topicId().toString(), topic.partitions().size(), of(name, firsts), of(name, ends))));
+        return states;
+    }
+
+    /** Whether one of these topics does not exist. One that this login may not see counts as existing. */
+    public boolean isAnyMissing(Collection<String> topics) {
+        for (var topic :
+                admins.shared().describeTopics(topics).topicNameValues().values()) {
+            try {
+                await(topic);
+            } catch (UnknownTopicOrPartitionException e) {
+                return true;
+            } catch (AuthorizationException e) {
+                // The access checks report it.
+            }
+        }
+        return false;
+    }
+
+    /** The first offset from this time on, for the partitions that have such a record. */
+    public Map<TopicPartition, Long> offsetsAt(Collection<TopicPartition> partitions, Instant time) {
+        var offsets = new HashMap<TopicPartition, Long>();
+        await(admins.shared()
+                        .listOffsets(specs(partitions, OffsetSpec.forTimestamp(Math.max(0, time.toEpochMilli()))))
+                        .all())
+                .forEach((partition, found) -> offsets.put(partition, found.offset()));
+        offsets.values().removeIf(offset -> offset < 0);
+        return offsets;
+    }
+
+    /** The committed offsets of a consumer group. */
+    public Map<TopicPartition, Long> committed(String group) {
+        var offsets = new HashMap<TopicPartition, Long>();
+        await(admins.shared().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .forEach((partition, next) -> {
+                    if (next != null) {
+                        offsets.put(partition, next.offset());
+                    }
+                });
+        return offsets;
+    }
+
+    private Map<String, TopicDescription> describe(Collection<String> topics) {
+        var described = new HashMap<String, TopicDescription>();
+        admins.shared().describeTopics(topics).topicNameValues().forEach((name, topic) -> {
+            try {
+                described.put(name, await(topic));
+            } catch (UnknownTopicOrPartitionException e) {
+                // Left out.
+            }
+        });
+        return described;
+    }
+
+    /** A partition that changes its leader must not hide the others. */
+    private Map<TopicPartition, Long> offsets(List<TopicPartition> partitions, OffsetSpec which) {
+        var offsets = new HashMap<TopicPartition, Long>();
+        var result = admins.shared().listOffsets(specs(partitions, which));
+        for (TopicPartition partition : partitions) {
+            try {
+                offsets.put(partition, await(result.partitionResult(partition)).offset());
+            } catch (RetriableException e) {
+                // Left out.
+            }
+        }
+        return offsets;
+    }
+
+    private static Map<TopicPartition, OffsetSpec> specs(Collection<TopicPartition> partitions, OffsetSpec which) {
+        return partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> which));
+    }
+
+    private static Map<Integer, Long> of(String topic, Map<TopicPartition, Long> offsets) {
+        return offsets.entrySet().stream()
+                .filter(offset -> offset.getKey().topic().equals(topic))
+                .collect(Collectors.toMap(offset -> offset.getKey().partition(), Map.Entry::getValue));
+    }
+
+    private <T> T await(KafkaFuture<T> response) {
+        try {
+            return response.get();
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                admins.close();
+            }
+            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+        }
+    }
+
+    @Override
+    public void close() {
+        admins.close();
+    }
+}

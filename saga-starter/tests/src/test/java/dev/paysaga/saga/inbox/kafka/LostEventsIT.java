@@ -1,0 +1,316 @@
+package dev.paysaga.saga.inbox.kafka;
+
+import static dev.paysaga.saga.inbox.Counters.BUMPS;
+import static dev.paysaga.saga.inbox.Counters.counter;
+import static dev.paysaga.saga.inbox.kafka.Replica.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.inbox.Bumped;
+import dev.paysaga.saga.inbox.Counters;
+import dev.paysaga.saga.inbox.Delivery;
+import dev.paysaga.saga.inbox.Tally;
+import dev.paysaga.saga.outbox.Announcement;
+import dev.paysaga.saga.outbox.Outbox;
+import dev.paysaga.testkit.KafkaBroker;
+import dev.paysaga.testkit.PostgresDatabase;
+import dev.paysaga.testkit.PostgresServer;
+import dev.paysaga.testkit.TestServers;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Kafka forgets records, topics or offsets between a service that publishes bumps and one that counts them. */
+@Timeout(600)
+final class LostEventsIT {
+
+    private static final AtomicInteger TESTS = new AtomicInteger();
+
+    private final String name = "lost-" + TESTS.incrementAndGet();
+    private KafkaBroker broker = KafkaBroker.shared();
+    private final TopicDamage damage = new TopicDamage(broker);
+    private PostgresDatabase published;
+    private PostgresDatabase consumed;
+
+    @BeforeEach
+    void create_databases_and_empty_topics() throws Exception {
+        Replica.emptyTopics(broker);
+        published = PostgresServer.shared().createDatabase("publisher");
+        consumed = PostgresServer.shared().createDatabase("consumer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unread_events_that_kafka_has_lost_take_effect_once_and_before_the_later_ones_of_their_key(boolean recreated)
+            throws Exception {
+        try (var publisher = publisher()) {
+            consume(publisher, "read");
+            relay(publisher, "lost");
+            if (recreated) {
+                damage.recreate(BUMPS, 2);
+            } else {
+                damage.deleteRecords(BUMPS);
+            }
+            relay(publisher, "later");
+
+            try (var consumer = consumer(Map.of())) {
+                awaitNotes(consumer, "read", "lost", "later");
+                assertThat(workOrders(consumer)).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void services_go_on_in_an_empty_cluster_and_a_later_restore_loses_nothing() throws Exception {
+        broker = KafkaBroker.startEmbedded(listeners -> Map.of());
+        String address = broker.bootstrapServers();
+        KafkaBroker running = broker;
+        try (var publisher = publisher()) {
+            consume(publisher, "in the backup");
+            PostgresDatabase backup = PostgresServer.shared().copy(consumed);
+
+            try (var consumer = consumer(Map.of())) {
+                relay(publisher, "in the old cluster");
+                running.close();
+                announce(publisher, "between");
+                running = KafkaBroker.startEmbedded(
+                        listeners -> Map.of("listeners", listeners.replaceFirst("127.0.0.1:\\d+", address)));
+                announce(publisher, "in the new cluster");
+
+                awaitNotes(consumer, "in the backup", "in the old cluster", "between", "in the new cluster");
+                assertThat(workOrders(consumer)).noneMatch(detail -> detail.contains(BUMPS));
+            }
+
+            consumed = backup;
+            try (var restored = consumer(Map.of())) {
+                awaitNotes(restored, "in the backup", "in the old cluster", "between", "in the new cluster");
+            }
+        } finally {
+            running.close();
+        }
+    }
+
+    @Test
+    void events_that_the_outbox_no_longer_has_are_reported_once_and_the_others_are_processed() throws Exception {
+        try (var publisher = publisher()) {
+            consume(publisher, "read");
+            relay(publisher, "purged", "lost");
+            publisher.jdbc.update("delete from outbox where seq <= 2");
+            new JdbcTemplate(consumed.dataSource())
+                    .update("update lane_positions set read_up_to = '2020-02-03 04:05:06Z'");
+            damage.deleteRecords(BUMPS);
+
+            try (var consumer = consumer(Map.of())) {
+                awaitNotes(consumer, "read", "lost");
+                assertThat(workOrders(consumer))
+                        .singleElement()
+                        .asString()
+                        .contains("topic bumps", "between 2020-02-03T04:05:06Z and", "no longer has them");
+                await("the alert's gauge", () -> reported(consumer) == 1);
+            }
+        }
+    }
+
+    @Test
+    void a_gap_suspends_time_outs_and_is_reported_until_its_publisher_returns() throws Exception {
+        try (var publisher = publisher()) {
+            consume(publisher, "read");
+            relay(publisher, "lost");
+        }
+        damage.deleteRecords(BUMPS);
+
+        try (var consumer = consumer(Map.of())) {
+            await("the held partition", () -> consumer.forward().failure() != null);
+            consumer.publish(Counters.UNDOS, List.of(new Bumped(counter(2), 1, "other topic")));
+            await("the other topic", () -> consumer.notes(2).size() == 1);
+            var delivery = (DeliveryWatch) consumer.context.getBean(Delivery.class);
+            delivery.look();
+            delivery.look();
+            assertThat(delivery.state()).isEqualTo(Delivery.State.BROKEN);
+        }
+
+        try (var consumer = consumer(Map.of("saga.repair.timeout", "0s"))) {
+            await("the work order", () -> reported(consumer) == 1);
+            assertThat(workOrders(consumer)).singleElement().asString().contains("No publisher has responded");
+
+            try (var publisher = publisher()) {
+                await("the resend", () -> publisher.count("relay_state where healed_rows >= 2") == 1);
+                awaitNotes(consumer, "read", "lost");
+                await("the settled work order", () -> reported(consumer) == 0);
+            }
+        }
+    }
+
+    @Test
+    void a_gap_in_a_topic_without_an_outbox_is_reported_at_once() throws Exception {
+        Map<String, Object> open = Map.of(Replica.OPEN_TOPIC, BUMPS);
+        try (var consumer = consumer(open)) {
+            consumer.publish(new Bumped(counter(1), 1, "read"));
+            awaitNotes(consumer, "read");
+        }
+        try (var stopped = consumer(Map.of("saga.consumer.enabled", false))) {
+            stopped.publish(new Bumped(counter(1), 1, "lost"));
+            damage.deleteRecords(BUMPS);
+            stopped.publish(new Bumped(counter(1), 1, "later"));
+        }
+
+        try (var consumer = consumer(open)) {
+            awaitNotes(consumer, "read", "later");
+            assertThat(workOrders(consumer)).singleElement().asString().contains("topic bumps", "no outbox");
+        }
+    }
+
+    @Test
+    void a_resend_has_no_effect_on_a_consumer_whose_inbox_has_forgotten_the_events() throws Exception {
+        try (var publisher = publisher()) {
+            consume(publisher, "old");
+            publisher.jdbc.update("update outbox set created_at = created_at - interval '20 days'");
+            new JdbcTemplate(consumed.dataSource()).update("delete from inbox");
+            relay(publisher, "lost");
+            damage.deleteRecords(BUMPS);
+
+            try (var consumer = consumer(Map.of())) {
+                awaitNotes(consumer, "old", "lost");
+            }
+        }
+    }
+
+    @Test
+    void a_parked_event_stays_ahead_of_its_key_in_a_recreated_topic() throws Exception {
+        try (var publisher = publisher();
+                var consumer = consumer(Map.of())) {
+            relay(publisher, "read");
+            announce(publisher, new Bumped(counter(1), Tally.IMPOSSIBLE, "parked"));
+            await("the parked event", () -> consumer.parked.waiting() == 1);
+
+            damage.delete(BUMPS);
+            announce(publisher, "later");
+            await("its copy and the later event", () -> consumer.parked.waiting() == 3);
+
+            consumer.tally.repaired.add(Tally.IMPOSSIBLE);
+            consumer.parked.redrive(
+                    consumer.jdbc.queryForObject("select id from parked_events where status = 'PARKED'", UUID.class));
+            awaitNotes(consumer, "read", "parked", "later");
+        }
+    }
+
+    @Test
+    void expired_group_offsets_repeat_nothing_that_the_inbox_has_forgotten() throws Exception {
+        try (var consumer = consumer(Map.of())) {
+            consumer.publish(new Bumped(counter(1), 1, "old"));
+            awaitNotes(consumer, "old");
+        }
+        new JdbcTemplate(consumed.dataSource()).update("delete from inbox");
+        damage.deleteGroup(name + ".forward");
+
+        try (var consumer = consumer(Map.of())) {
+            consumer.publish(new Bumped(counter(1), 1, "new"));
+            awaitNotes(consumer, "old", "new");
+        }
+    }
+
+    @Test
+    void added_partitions_are_read_at_once_and_again_after_the_restore_of_an_earlier_backup() throws Exception {
+        try (var consumer = consumer(Map.of())) {
+            consumer.publish(new Bumped(counter(1), 1, "in the backup"));
+            awaitNotes(consumer, "in the backup");
+        }
+        PostgresDatabase backup = PostgresServer.shared().copy(consumed);
+        try (var consumer = consumer(Map.of())) {
+            await("listening", consumer.consumers::isListening);
+            damage.addPartitions(BUMPS, 6);
+            consumer.publish(IntStream.range(10, 40)
+                    .mapToObj(key -> new Bumped(counter(key), 1, "spread"))
+                    .toArray(Bumped[]::new));
+            await("the events of all partitions", () -> consumer.committed() == 31);
+        }
+
+        consumed = backup;
+        try (var restored = consumer(Map.of())) {
+            await("listening", restored.consumers::isListening);
+            assertThat(restored.count("bumps")).isEqualTo(31);
+        }
+    }
+
+    private Replica publisher() {
+        var properties = properties(published, name + "-publisher");
+        properties.put("saga.produces", BUMPS);
+        properties.put("saga.consumer.enabled", false);
+        return Replica.start(properties);
+    }
+
+    private Replica consumer(Map<String, Object> more) {
+        var properties = properties(consumed, name);
+        properties.put("saga.relay.enabled", false);
+        properties.putAll(more);
+        return Replica.start(properties);
+    }
+
+    private Map<String, Object> properties(PostgresDatabase database, String service) {
+        var properties = new HashMap<>(TestServers.properties(database, broker));
+        properties.put("saga.schema-registry-url", "mock://" + name);
+        properties.put("saga.partitions", 2);
+        properties.put("spring.application.name", service);
+        return properties;
+    }
+
+    /** The consumer starts, processes this event and stops. */
+    private void consume(Replica publisher, String note) {
+        try (var consumer = consumer(Map.of())) {
+            await("listening", consumer.consumers::isListening);
+            relay(publisher, note);
+            awaitNotes(consumer, note);
+        }
+    }
+
+    /** Returns when the relay knows that Kafka has these events. */
+    private static void relay(Replica publisher, String... notes) {
+        announce(publisher, notes);
+        await("the relay", () -> publisher.count("outbox where tx >= (select watermark from relay_state)") == 0);
+    }
+
+    private static void announce(Replica publisher, String... notes) {
+        for (String note : notes) {
+            announce(publisher, new Bumped(counter(1), 1, note));
+        }
+    }
+
+    /** The id is one of an old saga. */
+    private static void announce(Replica publisher, Bumped bump) {
+        var cause = EventIds.named(1_700_000_000_000L, bump.note());
+        publisher
+                .context
+                .getBean(TransactionTemplate.class)
+                .executeWithoutResult(status ->
+                        publisher.context.getBean(Outbox.class).append(Announcement.of(cause, List.of(bump))));
+    }
+
+    private static void awaitNotes(Replica consumer, String... notes) {
+        await("the events " + List.of(notes), () -> consumer.notes(1).containsAll(List.of(notes)));
+        assertThat(consumer.notes(1)).containsExactly(notes);
+    }
+
+    private static List<String> workOrders(Replica consumer) {
+        return consumer.jdbc.queryForList(
+                "select detail from work_orders where kind = 'EVENTS_LOST' and status = 'OPEN'", String.class);
+    }
+
+    private static double reported(Replica consumer) {
+        return consumer.context
+                .getBean(MeterRegistry.class)
+                .get("paysaga.gaps.reported")
+                .gauge()
+                .value();
+    }
+}
