@@ -26,12 +26,12 @@ create table outbox_topics (
 );
 
 -- When the service ran and its outbox was relayed. Only this time counts towards the retention of outbox and inbox.
-create table running_periods (
+create table relay_periods (
     began_at timestamptz primary key,
     ended_at timestamptz not null
 );
 
-insert into running_periods
+insert into relay_periods
 select 'epoch', least(greatest(updated_at, (select since from recovery_fence)),
                       (select min(created_at) from outbox where tx >= watermark))
 from relay_state;

@@ -108,14 +108,15 @@ public record SagaProperties(
      * effect.
      *
      * @param retention How long the ids of handled events are kept, counted from the start of their saga. Longer than a record
-     *     stays in Kafka.
+     *     stays in Kafka. Stops of over an hour do not count.
      */
     public record Inbox(@DefaultValue(INBOX_RETENTION) Duration retention) {}
 
     /**
      * How long announced events stay in the outbox. Events that are not in Kafka yet are never deleted.
      *
-     * @param retention How long events are kept in the outbox, to repair a lost replication slot and for auditors.
+     * @param retention How long events are kept in the outbox, to send them again if Kafka or the replication slot loses
+     *     them. Stops of over an hour do not count.
      */
     public record Outbox(@DefaultValue("3d") Duration retention) {}
 

@@ -32,12 +32,12 @@ public record RunningTime(List<Period> periods, Instant now) {
                 select where not exists (select from outbox where tx >= (select watermark from relay_state)
                                                               and created_at < now() - make_interval(secs => ?))
             ), extended as (
-                update running_periods set ended_at = greatest(ended_at, now())
-                where began_at = (select max(began_at) from running_periods)
+                update relay_periods set ended_at = greatest(ended_at, now())
+                where began_at = (select max(began_at) from relay_periods)
                   and ended_at > now() - make_interval(secs => ?) and exists (select from current)
                 returning 1
             )
-            insert into running_periods select now(), now() from current where not exists (select from extended)
+            insert into relay_periods select now(), now() from current where not exists (select from extended)
             on conflict do nothing
             """;
 
@@ -52,7 +52,7 @@ public record RunningTime(List<Period> periods, Instant now) {
 
     public static RunningTime read(JdbcOperations jdbc) {
         List<Period> periods = jdbc.query(
-                "select began_at, ended_at from running_periods order by began_at",
+                "select began_at, ended_at from relay_periods order by began_at",
                 (row, number) -> new Period(
                         row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant()));
         Instant now = jdbc.queryForObject(

@@ -81,6 +81,19 @@ final class InboxPartitionsIT {
     }
 
     @Test
+    void a_stop_does_not_count_towards_the_retention() {
+        remember(EventIds.named(0, "expired before the stop"));
+        shop.jdbc.update("update inbox set received_at = received_at - interval '2 days'");
+        remember(EventIds.named(0, "processed a week before the stop"));
+        shop.jdbc.update("update inbox set received_at = received_at - interval '42 days'");
+        shop.jdbc.update("update relay_periods set ended_at = now() - interval '35 days'");
+
+        partitions.maintain();
+
+        assertThat(shop.count("inbox")).isOne();
+    }
+
+    @Test
     void after_a_restore_nothing_expires_for_one_retention_and_skipped_events_are_remembered() {
         remember(EventIds.named(0, "processed long ago"));
         shop.jdbc.update("update inbox set received_at = now() - interval '30 days'");

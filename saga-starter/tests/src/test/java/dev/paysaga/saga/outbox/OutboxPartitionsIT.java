@@ -79,6 +79,25 @@ final class OutboxPartitionsIT {
     }
 
     @Test
+    void a_stop_does_not_count_towards_the_retention() {
+        createDay(today.minusDays(39));
+        createDay(today.minusDays(37));
+        append(39);
+        append(37);
+        relayEverything();
+        jdbc.sql("update relay_periods set ended_at = now() - interval '35 days'")
+                .update();
+
+        partitions.maintain();
+        partitions.maintain();
+
+        assertThat(partitions.days().names())
+                .first()
+                .isEqualTo(partitions.days().nameOf(today.minusDays(37)));
+        assertThat(rows()).isEqualTo(1);
+    }
+
+    @Test
     void a_day_with_one_unrelayed_row_stays() {
         createDay(today.minusDays(5));
         append(5);

@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.PollPosition;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
+import dev.paysaga.saga.inbox.kafka.PositionChanges.End;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,6 +157,10 @@ final class CatchUp {
         lane.watch().inspect();
         var known = new HashMap<>(lane.watch().positions().known());
         known.values().removeIf(Position::held);
+        for (End end : lane.watch().positions().ends()) {
+            known.computeIfPresent(
+                    end.partition(), (partition, stored) -> stored.next() < end.offset() ? stored : null);
+        }
         if (known.isEmpty()) {
             return Map.of();
         }

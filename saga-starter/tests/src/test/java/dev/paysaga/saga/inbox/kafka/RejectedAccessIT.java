@@ -115,6 +115,31 @@ final class RejectedAccessIT {
     }
 
     @Test
+    void without_an_acl_for_the_repair_topic_a_gap_is_reported_and_later_events_are_processed() throws Exception {
+        Map<String, Object> properties = properties(servers.postgres.createDatabase("gap"), "tally");
+        servers.kafka.createTopics(List.of(Counters.BUMPS, Counters.UNDOS, Counters.COUNTS), 1);
+        servers.allow("tally", AclOperation.READ, ResourceType.TOPIC, Counters.BUMPS, Counters.UNDOS, Counters.COUNTS);
+        servers.allow("tally", AclOperation.WRITE, ResourceType.TOPIC, Counters.COUNTS);
+        servers.allow("tally", AclOperation.READ, ResourceType.GROUP, "gap.compensation", "gap.forward");
+        try (var replica = Replica.start(properties)) {
+            replica.publish(new Bumped(counter(1), 1, "before"));
+            await("the first event", () -> replica.notes(1).contains("before"));
+
+            new TopicDamage(servers.kafka).recreate(Counters.BUMPS, 1);
+            replica.publish(new Bumped(counter(1), 1, "after"));
+
+            await("the later event", () -> replica.notes(1).contains("after"));
+            await(
+                    "the work order",
+                    () -> replica.count("work_orders where detail like '%Grant%paysaga.repairs%'") == 1);
+            assertThat(isReady(replica)).isTrue();
+        } finally {
+            servers.revoke("tally");
+            Replica.emptyTopics(servers.kafka);
+        }
+    }
+
+    @Test
     void a_replica_with_an_ssl_bundle_takes_the_relay_from_a_rejected_one_and_publishes() throws Exception {
         Map<String, Object> untrusting = properties(servers.postgres.createDatabase("bundle"), "root");
         untrusting.keySet().removeIf(name -> name.contains("truststore"));
