@@ -55,6 +55,13 @@ groups:
           runbook: docs/runbook.md#eventsparked
           summary: "{{ $labels.service }} could not handle {{ $value }} events"
 
+      - alert: EventsLost
+        expr: max by (service) (paysaga_gaps_reported) > 0
+        labels: { severity: page }
+        annotations:
+          runbook: docs/runbook.md#eventslost
+          summary: "Kafka has lost events that {{ $labels.service }} had not read, and they were not published again"
+
       - alert: LaneStuck
         expr: max by (service, lane) (paysaga_lane_stuck_seconds) > 60
         labels: { severity: page }

@@ -10,6 +10,7 @@ spec:
       - { resource: { type: topic, name: order., patternType: prefix }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: ops.commands }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Read] }
       - { resource: { type: topic, name: account., patternType: prefix }, operations: [Read] }
       - { resource: { type: group, name: order., patternType: prefix }, operations: [Read] }
@@ -26,6 +27,7 @@ spec:
     acls:
       - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: order.events }, operations: [Read] }
       - { resource: { type: topic, name: order.compensations }, operations: [Read] }
       - { resource: { type: topic, name: account.compensations }, operations: [Read] }
@@ -41,6 +43,7 @@ spec:
     acls:
       - { resource: { type: topic, name: account., patternType: prefix }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: order.events }, operations: [Read] }
       - { resource: { type: topic, name: order.compensations }, operations: [Read] }
       - { resource: { type: topic, name: inventory.events }, operations: [Read] }
@@ -56,6 +59,7 @@ spec:
     type: simple
     acls:
       - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: order.events }, operations: [Read] }
       - { resource: { type: group, name: notification., patternType: prefix }, operations: [Read] }
 ---
@@ -69,6 +73,7 @@ spec:
     acls:
       - { resource: { type: topic, name: ops.commands }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
       - { resource: { type: topic, name: order., patternType: prefix }, operations: [Read] }
       - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Read] }
       - { resource: { type: topic, name: account., patternType: prefix }, operations: [Read] }
