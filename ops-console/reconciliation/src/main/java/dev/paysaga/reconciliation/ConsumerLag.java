@@ -25,8 +25,8 @@ public final class ConsumerLag {
     private ConsumerLag() {}
 
     /**
-     * The lag by group, over the partitions in which it has committed an offset or has a member. Without a committed offset, it
-     * counts from the earliest record.
+     * The lag by group, over the partitions in which it has committed an offset or has a member. Records that Kafka has
+     * deleted do not count.
      *
      * @param ends the offset after the last record, by partition
      * @param groups selects groups
@@ -53,13 +53,19 @@ public final class ConsumerLag {
             long left = 0;
             for (TopicPartition partition : mine) {
                 OffsetAndMetadata committed = done.get(partition);
-                long position = committed == null ? begins.getOrDefault(partition, 0L) : committed.offset();
-                // The ends were read first, so a consumer may be past them by now.
-                left += Math.max(0, ends.getOrDefault(partition, 0L) - position);
+                left += unread(
+                        begins.getOrDefault(partition, 0L),
+                        committed == null ? 0 : committed.offset(),
+                        ends.getOrDefault(partition, 0L));
             }
             lag.put(group.getKey(), left);
         }
         return lag;
+    }
+
+    static long unread(long begin, long committed, long end) {
+        // The ends were read first, so a consumer may be past them by now.
+        return Math.max(0, end - Math.max(begin, committed));
     }
 
     /** The offset after the last record, by partition, in all topics. */

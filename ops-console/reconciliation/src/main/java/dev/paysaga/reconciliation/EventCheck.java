@@ -4,9 +4,11 @@ import dev.paysaga.reconciliation.EventLog.Progress;
 import dev.paysaga.reconciliation.StatementRows.OutboxRow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -21,7 +23,7 @@ import java.util.UUID;
  *
  * <ul>
  *   <li>an event that was in its topic before the statements must be in its outbox;
- *   <li>an event whose offset a consumer had committed must be in the inbox of that consumer;
+ *   <li>an event whose offsets a consumer had all committed must be in the inbox of that consumer;
  *   <li>an event that its outbox marks as relayed must be in its topic.
  * </ul>
  */
@@ -36,6 +38,10 @@ final class EventCheck {
     private final StatementRows rows;
     private final Progress before;
     private final Map<UUID, PublishedEvent> published = new HashMap<>();
+
+    /** The further positions of events that were published again. */
+    private final Map<UUID, List<PublishedEvent>> copies = new HashMap<>();
+
     private final Instant now;
     private final Findings findings;
     private final Set<String> inFlight = new HashSet<>();
@@ -46,7 +52,15 @@ final class EventCheck {
         this.before = before;
         this.now = now;
         this.findings = findings;
-        published.forEach(event -> this.published.putIfAbsent(event.id(), event));
+        // Partitions are read in any order, and a copy can be in another partition than its original.
+        published.stream().filter(before::contained).forEach(this::add);
+        published.stream().filter(event -> !before.contained(event)).forEach(this::add);
+    }
+
+    private void add(PublishedEvent event) {
+        if (published.putIfAbsent(event.id(), event) != null) {
+            copies.computeIfAbsent(event.id(), id -> new ArrayList<>()).add(event);
+        }
     }
 
     /** @return the keys of events in flight: order ids */
@@ -110,7 +124,7 @@ final class EventCheck {
                 || rows.parked.getOrDefault(service, Set.of()).contains(event.id())) {
             return;
         }
-        if (!before.hadHandled(group, event)) {
+        if (!before.hadHandled(group, event) || hasUnreadCopy(group, event)) {
             // At any age: refunds and disputes arrive months after their order.
             inFlight.add(event.key());
         } else if (isRecent(event.time()) && Window.time(event.id()).isAfter(now.minus(IN_INBOX))) {
@@ -120,6 +134,11 @@ final class EventCheck {
                     event.type() + " of " + event.key() + " is in " + event.topic() + ", " + service
                             + " has done with it, and it is not in its inbox");
         }
+    }
+
+    private boolean hasUnreadCopy(String group, PublishedEvent event) {
+        return copies.getOrDefault(event.id(), List.of()).stream()
+                .anyMatch(copy -> copy.topic().equals(event.topic()) && !before.hadHandled(group, copy));
     }
 
     private void placed(PublishedEvent event) {

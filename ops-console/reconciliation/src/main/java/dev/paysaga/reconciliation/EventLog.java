@@ -12,7 +12,7 @@ public interface EventLog {
     /** The current end offsets and committed offsets. */
     Progress progress();
 
-    /** All events of a window that have been published by now, each once. */
+    /** All events of a window that have been published by now. One that was published again may occur once for each position. */
     Collection<PublishedEvent> read(Window window);
 
     /**

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -84,18 +83,17 @@ final class EventSpool implements AutoCloseable {
         }
     }
 
-    /** Removes the events of a window. Of events with the same id, it returns the first. */
+    /** Removes the events of a window. An event that was published again is returned once for each position. */
     Collection<PublishedEvent> take(Window window) {
         Bucket bucket = buckets.remove(start(window));
         if (bucket == null || !bucket.window.equals(window)) {
             throw new IllegalArgumentException(window + " is unknown or was read before");
         }
-        var events = new LinkedHashMap<UUID, PublishedEvent>();
+        var events = new ArrayList<PublishedEvent>();
         if (bucket.written > 0) {
             try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(bucket.file)))) {
                 for (long i = 0; i < bucket.written; i++) {
-                    PublishedEvent event = read(in);
-                    events.putIfAbsent(event.id(), event);
+                    events.add(read(in));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -103,9 +101,9 @@ final class EventSpool implements AutoCloseable {
             delete(bucket.file);
         }
         List<PublishedEvent> buffer = Objects.requireNonNullElse(buffers.remove(bucket), List.of());
-        buffer.forEach(event -> events.putIfAbsent(event.id(), event));
+        events.addAll(buffer);
         buffered -= buffer.size();
-        return events.values();
+        return events;
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers and position of an event in a topic. A relay may publish an event again after a crash; its first position counts.
+ * The headers and position of an event in a topic. A relay may publish an event again, so one id can have several positions.
  *
  * @param id as {@code ce_id} says; derived from it and the source in public topics
  * @param key of the record: the order id, for every event of a saga; empty if it has none

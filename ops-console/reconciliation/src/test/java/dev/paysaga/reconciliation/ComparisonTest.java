@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ComparisonTest {
 
@@ -35,6 +37,16 @@ class ComparisonTest {
     @AfterEach
     void close() {
         world.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_copy_of_a_handled_event_changes_nothing(boolean early) {
+        String before = world.compare().text();
+
+        world.publishAgain(22, early);
+
+        assertThat(world.compare().text()).isEqualTo(before);
     }
 
     @Test
@@ -414,6 +426,13 @@ class ComparisonTest {
                         "an outbox row is deleted",
                         w -> w.remove("order/outbox", id(22)),
                         "event-without-outbox-row " + id(22)),
+                damage(
+                        "a consumer has passed both copies of an event without handling it",
+                        w -> {
+                            w.publishAgain(22, true, "notification.forward");
+                            w.remove("notification/inbox", id(22));
+                        },
+                        "event-not-heard " + id(22)),
                 damage("an inbox row is deleted", w -> w.remove("account/inbox", id(21)), "event-not-heard " + id(21)));
     }
 
@@ -442,6 +461,11 @@ class ComparisonTest {
                 }),
                 movement("an event is not heard yet", w -> {
                     w.behind("notification.forward");
+                    w.remove("notification/inbox", id(22));
+                }),
+                movement("a consumer has passed one copy of an event, and not yet the other", w -> {
+                    w.publishAgain(22, true, "notification.forward");
+                    w.behindIn("notification.forward", new TopicPartition("order.events", 0));
                     w.remove("notification/inbox", id(22));
                 }),
                 movement("an event of an old order is not handled yet", w -> {

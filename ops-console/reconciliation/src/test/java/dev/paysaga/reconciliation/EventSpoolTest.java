@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -29,7 +28,7 @@ class EventSpoolTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 100_000})
-    void each_window_gets_the_first_copy_of_its_events_however_many_stay_in_memory(int maxBuffered) {
+    void each_window_gets_all_copies_of_its_events_however_many_stay_in_memory(int maxBuffered) {
         var random = new Random(maxBuffered);
         var added = new ArrayList<PublishedEvent>();
         try (var spool = new EventSpool(folder, WINDOWS, maxBuffered)) {
@@ -38,12 +37,11 @@ class EventSpoolTest {
                     added.add(event(random.nextInt(40), random.nextInt(5), added.size(), "schlüssel\0" + i));
                     spool.add(added.getLast());
                 }
-                var expected = new LinkedHashMap<UUID, PublishedEvent>();
-                added.stream()
+                List<PublishedEvent> expected = added.stream()
                         .filter(event -> window.contains(event.id()))
-                        .forEach(event -> expected.putIfAbsent(event.id(), event));
+                        .toList();
 
-                assertThat(spool.take(window)).isNotEmpty().containsExactlyElementsOf(expected.values());
+                assertThat(spool.take(window)).isNotEmpty().containsExactlyElementsOf(expected);
             }
         }
         assertThat(folder).isEmptyDirectory();

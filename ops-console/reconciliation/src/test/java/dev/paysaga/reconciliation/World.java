@@ -209,9 +209,33 @@ final class World implements AutoCloseable, EventLog {
         published.removeIf(event -> event.id().equals(id(number)));
     }
 
+    /**
+     * Publishes an event again, into an added partition that is read first.
+     *
+     * @param early whether the copy was there before the offsets were read
+     * @param groups those that have committed the copy
+     */
+    void publishAgain(int number, boolean early, String... groups) {
+        PublishedEvent event = published.stream()
+                .filter(candidate -> candidate.id().equals(id(number)))
+                .findFirst()
+                .orElseThrow();
+        var added = new TopicPartition(event.topic(), 1);
+        published.addFirst(
+                new PublishedEvent(event.id(), added, 0, event.key(), event.type(), event.source(), event.time()));
+        ends.put(added, early ? 1L : 0L);
+        for (String group : groups) {
+            done.computeIfAbsent(group, any -> new HashMap<>()).put(added, 1L);
+        }
+    }
+
     /** A group has not done with anything yet. */
     void behind(String group) {
         done.remove(group);
+    }
+
+    void behindIn(String group, TopicPartition partition) {
+        done.computeIfAbsent(group, any -> new HashMap<>()).remove(partition);
     }
 
     /** The topics were empty when the statements were asked for. */
