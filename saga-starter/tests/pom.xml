@@ -21,4 +21,36 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <!-- For LostRegistryIT, which the quick tier leaves out, like the distribution. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>schema-registry</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>unpack</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${distribution.skip}</skip>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>io.apicurio</groupId>
+                                    <artifactId>apicurio-registry-app</artifactId>
+                                    <version>${apicurio.version}</version>
+                                    <classifier>all</classifier>
+                                    <type>tar.gz</type>
+                                    <outputDirectory>${project.build.directory}/registry</outputDirectory>
+                                </artifactItem>
+                            </artifactItems>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

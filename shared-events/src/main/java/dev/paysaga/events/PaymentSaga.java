@@ -122,6 +122,11 @@ public final class PaymentSaga implements EventCatalog {
     }
 
     @Override
+    public Collection<Schema> allSchemas() {
+        return SCHEMAS.values().stream().flatMap(List::stream).toList();
+    }
+
+    @Override
     public boolean isOpen(String topic) {
         return topic.equals(ORDER_REQUESTS) || topic.equals(OPS_COMMANDS);
     }

@@ -172,7 +172,7 @@ class OrderRecorder {
 
     private static @Nullable SpecificRecord decode(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {
         try {
-            return wire.decode(record.value());
+            return wire.decode(record.value(), header(record, CloudEventHeaders.TYPE));
         } catch (UndecodableEvent e) {
             return null; // the order is found by its id all the same
         }

@@ -2,9 +2,12 @@ package dev.paysaga.console.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.events.OrderPaid;
+import dev.paysaga.wire.ConfluentWire;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +21,18 @@ class OrderRecorderTest {
         event.headers().add("ce_id", id).add("ce_type", type.getBytes(StandardCharsets.UTF_8));
 
         assertThat(OrderRecorder.read(event, null) != null).isEqualTo(recorded);
+    }
+
+    @Test
+    void the_content_of_an_event_that_is_decoded_as_another_type_is_not_recorded() {
+        UUID order = UUID.randomUUID();
+        byte[] id = order.toString().getBytes(StandardCharsets.UTF_8);
+        var wire = ConfluentWire.of("mock://" + order);
+        byte[] paid = wire.encode("order.events", new OrderPaid(order, "acme", "T-1", "EUR", 600L, null));
+        var event = new ConsumerRecord<>("order.events", 0, 0, id, paid);
+        event.headers().add("ce_id", id).add("ce_type", "OrderRefunded".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(OrderRecorder.read(event, wire)).extracting(SeenOrder::paid).isNull();
     }
 
     @ParameterizedTest

@@ -1,21 +1,28 @@
 package dev.paysaga.wire;
 
-import io.confluent.kafka.schemaregistry.ParsedSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchemaProvider;
+import io.confluent.kafka.schemaregistry.client.CachedSchemaRegistryClient;
 import io.confluent.kafka.schemaregistry.client.SchemaRegistryClient;
 import io.confluent.kafka.schemaregistry.client.SchemaRegistryClientFactory;
+import io.confluent.kafka.schemaregistry.client.rest.RestService;
 import io.confluent.kafka.schemaregistry.client.rest.exceptions.RestClientException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Encodes and decodes events in Confluent's wire format: a zero byte, the schema's id in the registry (4 bytes, big-endian), the
@@ -30,20 +37,28 @@ public final class ConfluentWire {
 
     private static final int KNOWN_SCHEMAS_PER_SUBJECT = 1_000;
 
-    /**
-     * Error codes of Confluent's API for an unknown schema id. A 404 without such a code can also mean a wrong address. Apicurio
-     * answers "subject not found" for the schema of a deleted subject, until it has cleaned up an hour later.
-     */
-    private static final Set<Integer> NO_SUCH_SCHEMA = Set.of(40403, 40401);
+    /** Of {@link #checkIds}: every so many checks compare all ids. */
+    private static final int CHECKS_PER_COMPARISON = 60;
+
+    private static final Logger log = LoggerFactory.getLogger(ConfluentWire.class);
 
     private final SchemaRegistryClient registry;
     private final Map<Destination, EventWriter> writers = new ConcurrentHashMap<>();
-    private final Map<Integer, EventReader> readers = new ConcurrentHashMap<>();
+    private final EventReaders readers;
+    private final AtomicInteger checksUntilComparison = new AtomicInteger(CHECKS_PER_COMPARISON);
+    private final @Nullable Function<SchemaIdStore, IdGuard> guards;
+    private volatile @Nullable IdGuard guard;
 
-    /** For an existing client of the registry, such as one with credentials. */
+    /** For an existing client of the registry. Prefer {@link #of(String, Map)}, with which {@link #keepIdsIn} works. */
     public ConfluentWire(SchemaRegistryClient registry) {
+        this(registry, null);
+    }
+
+    private ConfluentWire(SchemaRegistryClient registry, @Nullable Function<SchemaIdStore, IdGuard> guards) {
         TrustedClasses.allowGeneratedRecords();
         this.registry = registry;
+        this.readers = new EventReaders(registry);
+        this.guards = guards;
     }
 
     /**
@@ -60,34 +75,62 @@ public final class ConfluentWire {
      * @throws IllegalArgumentException if the source of credentials is not supported
      */
     public static ConfluentWire of(String registryUrl, Map<String, String> properties) {
-        var settings = new RegistrySettings(registryUrl, properties);
-        return new ConfluentWire(SchemaRegistryClientFactory.newClient(
-                settings.urls(),
-                KNOWN_SCHEMAS_PER_SUBJECT,
-                List.of(new AvroSchemaProvider()),
-                settings.properties(),
-                Map.of()));
+        return of(new RegistrySettings(registryUrl, properties), InstantSource.system());
+    }
+
+    static ConfluentWire of(RegistrySettings settings, InstantSource clock) {
+        if (settings.isInMemory()) {
+            return new ConfluentWire(SchemaRegistryClientFactory.newClient(
+                    settings.urls(),
+                    KNOWN_SCHEMAS_PER_SUBJECT,
+                    List.of(new AvroSchemaProvider()),
+                    settings.properties(),
+                    Map.of()));
+        }
+        var rest = new RestService(settings.urls());
+        SchemaImport imports = settings.apicurioUrls().isEmpty()
+                ? new SchemaImport.ImportMode(rest)
+                : new SchemaImport.Apicurio(rest, () -> {
+                    var ownApi = new RestService(settings.apicurioUrls());
+                    configure(ownApi, settings);
+                    return ownApi;
+                });
+        var api = new RegistryApi(rest);
+        return new ConfluentWire(
+                configure(rest, settings), store -> new IdGuard(api, new Refill(api, imports, clock), store));
+    }
+
+    /** Only the constructor of Confluent's client applies all settings, including those for TLS. */
+    private static SchemaRegistryClient configure(RestService rest, RegistrySettings settings) {
+        return new CachedSchemaRegistryClient(
+                rest, KNOWN_SCHEMAS_PER_SUBJECT, List.of(new AvroSchemaProvider()), settings.properties(), Map.of());
     }
 
     /**
      * Registers all schemas of these topics, so that {@link #encode} needs no request. Call it at start-up, and repeat it until it
      * succeeds; schemas that were registered are not sent again.
      *
-     * @throws RegistryUnavailable if the registry did not answer
+     * @throws RegistryUnavailable if the registry did not answer, or lacks the {@linkplain #keepIdsIn kept ids}
      * @throws SchemaRefused if the registry refuses one of the schemas
      */
     public void register(EventCatalog catalog, Collection<String> topics) {
-        for (String topic : topics) {
-            for (Schema schema : catalog.schemasOf(topic)) {
-                writer(new Destination(topic, schema));
-            }
+        List<Destination> unregistered = topics.stream()
+                .flatMap(topic -> catalog.schemasOf(topic).stream().map(schema -> new Destination(topic, schema)))
+                .filter(destination -> !writers.containsKey(destination))
+                .toList();
+        if (!unregistered.isEmpty()) {
+            addWriters(unregistered);
+        }
+        IdGuard ids = guard;
+        if (ids != null) {
+            ids.save();
         }
     }
 
     /**
      * The event as a Kafka record's value. Calls the registry only for a schema that this instance has not registered.
      *
-     * @throws RegistryUnavailable if the registry was called and did not answer
+     * @throws RegistryUnavailable if the registry was called and did not answer, or lacks the {@linkplain #keepIdsIn kept ids}
      * @throws SchemaRefused if the registry was called and refuses the schema
      * @throws IllegalArgumentException if the event does not fit its own schema
      */
@@ -103,6 +146,18 @@ public final class ConfluentWire {
      * @throws RegistryUnavailable if the writer's schema was not loaded before and the registry did not answer
      */
     public SpecificRecord decode(byte @Nullable [] value) {
+        return decode(value, null);
+    }
+
+    /**
+     * As {@link #decode(byte[])}, for a record whose type is known. Two events can have the same layout, so only this comparison shows
+     * that a schema id has changed its meaning.
+     *
+     * @param type the event's simple name, from {@link CloudEventHeaders#TYPE}; null to accept any event
+     * @throws UndecodableEvent also if the value's schema has another name
+     * @throws RegistryUnavailable also while a registry that has lost the schema is being refilled
+     */
+    public SpecificRecord decode(byte @Nullable [] value, @Nullable String type) {
         if (value == null) {
             throw new UndecodableEvent("a record without a value is no event");
         }
@@ -114,79 +169,109 @@ public final class ConfluentWire {
             throw new UndecodableEvent("an event starts with the byte 0, this record with " + value[0]
                     + (value[0] == '{' ? ": it is JSON, not Avro" : ""));
         }
-        return reader(ByteBuffer.wrap(value).getInt(1)).read(value);
+        return readers.read(ByteBuffer.wrap(value).getInt(1), value, type, guard);
+    }
+
+    /**
+     * Keeps the ids of the registered schemas, and of the other versions of their subjects. From now on, schemas are registered only
+     * with a registry that has those ids, and one that has lost them is refilled. Call {@link #checkIds} every few seconds.
+     *
+     * <p>This has no effect for a registry in memory, or with a client that was passed to the constructor, whose cache hides a loss.
+     */
+    public void keepIdsIn(SchemaIdStore store) {
+        if (guards != null) {
+            guard = guards.apply(store);
+            writers.clear();
+        }
+    }
+
+    /**
+     * Compares the registry with the {@linkplain #keepIdsIn kept ids}, and restores those that it has lost. Drops cached schemas that
+     * it has replaced. This usually takes one request, and no access to the store. Call it outside transactions.
+     *
+     * @return why no event can be encoded until the registry is repaired; empty if it is intact, or only unavailable
+     */
+    public Optional<String> checkIds() {
+        IdGuard ids = guard;
+        if (ids == null) {
+            return Optional.empty();
+        }
+        try {
+            if (checksUntilComparison.decrementAndGet() <= 0 || !ids.seemsIntact()) {
+                ids.compareAll();
+                if (ids.fault() == null) {
+                    readers.dropReplaced(ids);
+                    checksUntilComparison.set(CHECKS_PER_COMPARISON);
+                }
+            }
+            if (ids.fault() == null) {
+                ids.listVersions();
+            }
+        } catch (RegistryUnavailable e) {
+            // It may return with other content.
+            checksUntilComparison.set(0);
+            log.debug("The schema ids could not be checked", e);
+        }
+        ids.save();
+        // Before the first registration, register() reports the fault.
+        return writers.isEmpty() ? Optional.empty() : Optional.ofNullable(ids.fault());
     }
 
     private EventWriter writer(Destination destination) {
         EventWriter known = writers.get(destination);
-        if (known != null) {
-            return known;
+        if (known == null) {
+            return addWriters(List.of(destination)).getFirst();
         }
-        var writer = new EventWriter(idOf(destination), destination.schema());
-        writers.put(destination, writer);
-        return writer;
+        IdGuard ids = guard;
+        if (ids != null) {
+            ids.requireNoFault();
+        }
+        return known;
     }
 
-    private EventReader reader(int schemaId) {
-        EventReader known = readers.get(schemaId);
-        if (known != null) {
-            return known;
+    private List<EventWriter> addWriters(List<Destination> destinations) {
+        IdGuard ids = guard;
+        if (ids != null) {
+            ids.prepareToRegister(destinations.stream()
+                    .map(destination -> destination.portable().canonicalString())
+                    .toList());
+            // The client's cache would repeat a wrong id after the registry has been repaired.
+            registry.reset();
         }
-        var reader = EventReader.of(schemaId, writersSchema(schemaId));
-        readers.put(schemaId, reader);
-        return reader;
+        var added = new ArrayList<EventWriter>();
+        for (Destination destination : destinations) {
+            AvroSchema schema = destination.portable();
+            int id = idOf(destination.subject(), schema);
+            if (ids != null) {
+                ids.addRegistered(new SchemaIdStore.Entry(id, destination.subject(), schema.canonicalString()));
+            }
+            added.add(new EventWriter(id, destination.schema()));
+            writers.put(destination, added.getLast());
+        }
+        return added;
     }
 
-    private int idOf(Destination destination) {
-        String subject = destination.subject();
+    private int idOf(String subject, AvroSchema schema) {
         try {
-            return registry.register(subject, new AvroSchema(PortableSchema.of(destination.schema())));
+            return registry.register(subject, schema);
         } catch (RestClientException e) {
             if (e.getStatus() == 409 || e.getStatus() == 422) {
                 throw new SchemaRefused("the schema registry refuses the schema of " + subject, e);
             }
-            throw new RegistryUnavailable("the schema registry did not register " + subject + status(e), e);
+            throw new RegistryUnavailable("the schema registry did not register " + subject + RegistryApi.status(e), e);
         } catch (IOException e) {
             throw new RegistryUnavailable("the schema registry cannot be reached to register " + subject, e);
         }
-    }
-
-    private Schema writersSchema(int schemaId) {
-        ParsedSchema schema;
-        try {
-            schema = registry.getSchemaById(schemaId);
-        } catch (RestClientException e) {
-            if (NO_SUCH_SCHEMA.contains(e.getErrorCode())) {
-                throw new UndecodableEvent("the schema registry knows no schema with id " + schemaId, e);
-            }
-            throw new RegistryUnavailable("the schema registry did not return schema id " + schemaId + status(e), e);
-        } catch (IOException e) {
-            if (isAboutTheSchemaItself(e)) {
-                throw new UndecodableEvent("schema id " + schemaId + " is no Avro schema", e);
-            }
-            throw new RegistryUnavailable("the schema registry cannot be reached for schema id " + schemaId, e);
-        }
-        if (schema instanceof AvroSchema avro) {
-            return avro.rawSchema();
-        }
-        throw new UndecodableEvent("schema id " + schemaId + " is no Avro schema but " + schema.schemaType());
-    }
-
-    private static String status(RestClientException e) {
-        boolean denied = e.getStatus() == 401 || e.getStatus() == 403;
-        return ": HTTP " + e.getStatus() + (denied ? "; check the registry credentials and their permissions" : "");
-    }
-
-    /** Confluent's client throws a plain IOException with this message only for a schema that it cannot parse. */
-    private static boolean isAboutTheSchemaItself(IOException e) {
-        String message = e.getMessage();
-        return e.getClass() == IOException.class && message != null && message.startsWith("Invalid schema");
     }
 
     private record Destination(String topic, Schema schema) {
 
         String subject() {
             return topic + "-" + schema.getFullName();
+        }
+
+        AvroSchema portable() {
+            return new AvroSchema(PortableSchema.of(schema));
         }
     }
 }

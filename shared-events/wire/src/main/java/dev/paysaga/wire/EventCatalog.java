@@ -1,6 +1,7 @@
 package dev.paysaga.wire;
 
 import java.util.Collection;
+import java.util.List;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 
@@ -16,6 +17,11 @@ public interface EventCatalog {
 
     /** The schemas of all events that may be published to this topic. */
     Collection<Schema> schemasOf(String topic);
+
+    /** The schemas of all topics. Without them, a record's {@code ce_type} is compared only with the events of its own topic. */
+    default Collection<Schema> allSchemas() {
+        return List.of();
+    }
 
     /**
      * Whether systems other than the topic's owner may publish there. Their event ids are unique only together with their source, and

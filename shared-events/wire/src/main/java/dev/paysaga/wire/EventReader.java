@@ -32,7 +32,17 @@ final class EventReader {
         return new EventReader(schemaId, writersSchema, readersSchema(writersSchema));
     }
 
-    SpecificRecord read(byte[] value) {
+    Schema writersSchema() {
+        return writersSchema;
+    }
+
+    /** @param type the name that the event must have; null for any */
+    SpecificRecord read(byte[] value, @Nullable String type) {
+        if (type != null && !type.equalsIgnoreCase(writersSchema.getName())) {
+            throw new UndecodableEvent("the header " + CloudEventHeaders.TYPE + " names " + type + ", but schema id "
+                    + schemaId + " means " + writersSchema.getFullName()
+                    + ": check the producer, and whether the schema registry has lost its schemas");
+        }
         BinaryDecoder decoder = DecoderFactory.get()
                 .binaryDecoder(
                         value, ConfluentWire.PREFIX_LENGTH, value.length - ConfluentWire.PREFIX_LENGTH, DECODER.get());

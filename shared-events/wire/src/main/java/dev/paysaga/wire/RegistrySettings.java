@@ -26,6 +26,8 @@ final class RegistrySettings {
 
     private static final Pattern WITH_LOGIN = Pattern.compile("(https?://)(.+)@([^@]+)");
 
+    private static final Pattern APICURIO = Pattern.compile("(.+)/ccompat/v\\d+/?");
+
     private final List<String> urls = new ArrayList<>();
     private final Map<String, String> properties = new HashMap<>(TIMEOUTS);
 
@@ -44,6 +46,19 @@ final class RegistrySettings {
 
     List<String> urls() {
         return urls;
+    }
+
+    boolean isInMemory() {
+        return urls.stream().anyMatch(url -> url.startsWith("mock://"));
+    }
+
+    /** The addresses of Apicurio's own API; empty for another registry. */
+    List<String> apicurioUrls() {
+        return urls.stream()
+                .map(APICURIO::matcher)
+                .filter(Matcher::matches)
+                .map(url -> url.group(1) + "/registry/v3")
+                .toList();
     }
 
     Map<String, String> properties() {

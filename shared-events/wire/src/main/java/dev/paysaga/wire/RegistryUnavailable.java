@@ -1,11 +1,13 @@
 package dev.paysaga.wire;
 
-/** The schema registry did not answer, or with an error that can pass. Retry until it succeeds. */
+import org.jspecify.annotations.Nullable;
+
+/** The schema registry did not answer, answered with an error that can pass, or has lost schemas. Retry until it succeeds. */
 public final class RegistryUnavailable extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    RegistryUnavailable(String message, Throwable cause) {
+    RegistryUnavailable(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

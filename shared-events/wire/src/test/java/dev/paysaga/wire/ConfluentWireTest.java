@@ -351,7 +351,7 @@ final class ConfluentWireTest {
         return new LetterSent(LETTER, 20L, List.of(stamps), note);
     }
 
-    private static Schema oldLetterSent() {
+    static Schema oldLetterSent() {
         Schema now = LetterSent.getClassSchema();
         return Schema.createRecord(
                 now.getName(),
@@ -364,7 +364,7 @@ final class ConfluentWireTest {
                         .toList());
     }
 
-    private static final class Letters implements EventCatalog {
+    static final class Letters implements EventCatalog {
 
         @Override
         public EventRoute route(SpecificRecord event) {

@@ -2,16 +2,22 @@ package dev.paysaga.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of Confluent's API that the codec uses, over real HTTP, with configurable errors. */
@@ -20,10 +26,14 @@ final class RegistryStub implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
-    private final Map<Integer, Map<String, String>> schemas = new TreeMap<>();
+    private final NavigableMap<Integer, Map<String, String>> schemas = new TreeMap<>();
+    private final Map<String, List<Integer>> subjects = new TreeMap<>();
+    private final Set<String> importing = new HashSet<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile @Nullable Fault fault;
     private volatile @Nullable String authorization;
+    private volatile String forbidden = "";
+    private volatile boolean ignoresIds;
 
     record Fault(int status, String body) {}
 
@@ -53,13 +63,56 @@ final class RegistryStub implements AutoCloseable {
                 return known.getKey();
             }
         }
-        int id = 0x01_02_03 + schemas.size();
+        int id = schemas.isEmpty() ? 0x01_02_03 : schemas.lastKey() + 1;
         schemas.put(id, schema);
         return id;
     }
 
     synchronized String schema(int id) {
         return schemas.get(id).get("schema");
+    }
+
+    synchronized int add(String subject, String schema) {
+        return addVersion(subject, add(schema));
+    }
+
+    private int addVersion(String subject, int id) {
+        List<Integer> versions = subjects.computeIfAbsent(subject, name -> new ArrayList<>());
+        if (!versions.contains(id)) {
+            versions.add(id);
+        }
+        return id;
+    }
+
+    synchronized void put(int id, String schema) {
+        schemas.put(id, Map.of("schema", schema));
+    }
+
+    synchronized void delete(int id) {
+        schemas.remove(id);
+        subjects.values().forEach(versions -> versions.remove((Integer) id));
+    }
+
+    synchronized void empty() {
+        schemas.clear();
+        subjects.clear();
+    }
+
+    synchronized Set<Integer> ids() {
+        return Set.copyOf(schemas.keySet());
+    }
+
+    synchronized Set<String> subjectsInImportMode() {
+        return Set.copyOf(importing);
+    }
+
+    /** @param calls a regular expression for method and path */
+    void forbids(String calls) {
+        forbidden = calls;
+    }
+
+    void ignoresImportedIds() {
+        ignoresIds = true;
     }
 
     void failsWith(int status, String body) {
@@ -85,12 +138,52 @@ final class RegistryStub implements AutoCloseable {
             answer(exchange, 401, "{\"error_code\":401,\"message\":\"Unauthorized\"}");
         } else if (fault != null) {
             answer(exchange, fault.status(), fault.body());
+        } else if (call.matches(forbidden)) {
+            answer(exchange, 403, "{\"error_code\":40301,\"message\":\"User is denied operation\"}");
+        } else if (call.contains(" /mode/")) {
+            changeMode(exchange, call.split("/", -1)[2]);
         } else if (call.matches("POST /subjects/.+/versions")) {
-            int id = add(JSON.readTree(request).get("schema").asText());
-            answer(exchange, 200, "{\"id\":" + id + "}");
+            register(exchange, call.split("/", -1)[2], JSON.readTree(request));
+        } else if (call.startsWith("GET /subjects/")) {
+            listVersions(exchange, call.split("/", -1));
         } else {
             answerAbout(exchange, Integer.parseInt(call.substring(call.lastIndexOf('/') + 1)));
         }
+    }
+
+    private synchronized void changeMode(HttpExchange exchange, String subject) throws IOException {
+        if (exchange.getRequestMethod().equals("PUT")) {
+            importing.add(subject);
+        } else {
+            importing.remove(subject);
+        }
+        answer(exchange, 200, "{\"mode\":\"IMPORT\"}");
+    }
+
+    /** Like Confluent's registry, it takes an id in the import mode only, and requires one there. */
+    private synchronized void register(HttpExchange exchange, String subject, JsonNode request) throws IOException {
+        String schema = request.get("schema").asText();
+        int id = request.path("id").asInt(-1);
+        if (importing.contains(subject) != (id >= 0)) {
+            answer(exchange, 422, "{\"error_code\":42205,\"message\":\"wrong mode\"}");
+            return;
+        }
+        if (id >= 0 && !ignoresIds) {
+            put(id, schema);
+        }
+        answer(exchange, 200, "{\"id\":" + add(subject, schema) + "}");
+    }
+
+    private synchronized void listVersions(HttpExchange exchange, String[] path) throws IOException {
+        List<Integer> ids = subjects.getOrDefault(path[2], List.of());
+        Object body;
+        if (path.length == 4) {
+            body = IntStream.rangeClosed(1, ids.size()).toArray();
+        } else {
+            int id = ids.get(Integer.parseInt(path[4]) - 1);
+            body = Map.of("id", id, "schema", schema(id));
+        }
+        answer(exchange, 200, JSON.writeValueAsString(body));
     }
 
     private synchronized void answerAbout(HttpExchange exchange, int id) throws IOException {

@@ -35,9 +35,13 @@ final class RecordReader {
     /** The highest time that fits into the 48 bits of an id, in milliseconds. A producer's clock may be beyond it. */
     private static final long LATEST = 0xFFFF_FFFF_FFFFL;
 
+    /** Where Confluent's HeaderSchemaIdSerializer puts the schema's GUID, in place of the prefix. */
+    private static final String SCHEMA_ID_HEADER = "__value_schema_id";
+
     private final String consumer;
     private final ConfluentWire wire;
     private final EventCatalog catalog;
+    private final KnownTypes types;
     private final @Nullable PlainRecordDecoder plain;
     private final @Nullable HandlerMethods methods;
     private final Map<String, Set<String>> typesByTopic = new ConcurrentHashMap<>();
@@ -51,6 +55,7 @@ final class RecordReader {
         this.consumer = consumer;
         this.wire = wire;
         this.catalog = catalog;
+        this.types = new KnownTypes(catalog);
         this.plain = plain;
         this.methods = methods;
     }
@@ -115,7 +120,7 @@ final class RecordReader {
         try {
             body = methods != null && methods.readsJson(topic)
                     ? methods.decode(topic, header, payload)
-                    : decode(topic, key, payload);
+                    : decode(topic, key, types.eventNamed(header.apply(CloudEventHeaders.TYPE), topic), payload);
         } catch (UndecodableEvent | JsonEvent.Invalid | WrongTopic | InvalidPlainRecord e) {
             return new InboxRecord(
                     Identity.of(null, placeId),
@@ -127,7 +132,7 @@ final class RecordReader {
                     headers,
                     payload,
                     null,
-                    e.getMessage(),
+                    reason(e, header),
                     traceparent,
                     null,
                     null,
@@ -154,20 +159,37 @@ final class RecordReader {
                 instant(header.apply(CloudEventHeaders.TIME)));
     }
 
-    private SpecificRecord decode(String topic, String key, byte @Nullable [] payload) {
+    private static @Nullable String reason(RuntimeException failure, Function<String, @Nullable String> header) {
+        return header.apply(SCHEMA_ID_HEADER) == null
+                ? failure.getMessage()
+                : "the header " + SCHEMA_ID_HEADER + " is not supported: the producer must write the schema id into the"
+                        + " value's five-byte prefix. Read without that header: " + failure.getMessage();
+    }
+
+    /** @param type the event that the record's header names; null if it names none */
+    private SpecificRecord decode(String topic, String key, @Nullable String type, byte @Nullable [] payload) {
         if (plain != null
                 && payload != null
                 && payload.length > 0
                 && payload[0] != 0
                 && plain.topics().contains(topic)) {
             try {
-                return plain.decode(topic, payload);
+                return requireType(type, plain.decode(topic, payload));
             } catch (IllegalArgumentException e) {
                 throw new InvalidPlainRecord(e.getMessage() + (key.isEmpty() ? "" : " (key " + key + ")"));
             }
         }
-        SpecificRecord body = wire.decode(payload);
+        SpecificRecord body = wire.decode(payload, type);
         requireTopicOf(topic, body.getSchema());
+        return body;
+    }
+
+    private static SpecificRecord requireType(@Nullable String type, SpecificRecord body) {
+        String name = body.getSchema().getName();
+        if (type != null && !type.equalsIgnoreCase(name)) {
+            throw new IllegalArgumentException(
+                    "the header " + CloudEventHeaders.TYPE + " names " + type + ", but the value is read as " + name);
+        }
         return body;
     }
 
@@ -181,10 +203,10 @@ final class RecordReader {
     }
 
     private void requireTopicOf(String topic, Schema schema) {
-        Set<String> types = typesByTopic.computeIfAbsent(
+        Set<String> names = typesByTopic.computeIfAbsent(
                 topic,
                 t -> catalog.schemasOf(t).stream().map(Schema::getFullName).collect(Collectors.toUnmodifiableSet()));
-        if (!types.contains(schema.getFullName())) {
+        if (!names.contains(schema.getFullName())) {
             throw new WrongTopic(schema.getFullName() + " does not belong into the topic " + topic);
         }
     }

@@ -133,7 +133,7 @@ final class Restoration {
 
     private Optional<SpecificRecord> decode(PublishedRecord row) {
         try {
-            return Optional.of(wire.decode(row.record().value()));
+            return Optional.of(wire.decode(row.record().value(), row.type().isEmpty() ? null : row.type()));
         } catch (UndecodableEvent e) {
             workOrders.notRecovered(
                     row.id(),

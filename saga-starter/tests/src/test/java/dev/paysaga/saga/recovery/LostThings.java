@@ -37,6 +37,11 @@ record LostThings(String brokers, String published, String received) implements 
 
     /** Each key has one published event in the first half of the topic and one in the second, and one received event. */
     static LostThings produce(int keys) {
+        return produce(keys, "ThingHappened");
+    }
+
+    /** @param type of the header; the value is always a {@link ThingHappened} */
+    static LostThings produce(int keys, String type) {
         String name = "lost-" + UUID.randomUUID();
         KafkaBroker broker = KafkaBroker.shared();
         var topics = new LostThings(broker.bootstrapServers(), name, name + "-received");
@@ -47,13 +52,13 @@ record LostThings(String brokers, String published, String received) implements 
                 Map.of("bootstrap.servers", topics.brokers, "batch.size", 200_000, "linger.ms", 50);
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
             for (int key = 0; key < keys; key++) {
-                producer.send(event(topics.received, key, "other", payload));
-                producer.send(event(topics.published, key, SERVICE, payload));
+                producer.send(event(topics.received, key, "other", type, payload));
+                producer.send(event(topics.published, key, SERVICE, type, payload));
             }
             for (int key = 0; key < keys; key++) {
-                producer.send(event(topics.published, key, SERVICE, payload));
+                producer.send(event(topics.published, key, SERVICE, type, payload));
             }
-            producer.send(event(topics.received, keys, "other", payload));
+            producer.send(event(topics.received, keys, "other", type, payload));
         }
         return topics;
     }
@@ -76,13 +81,14 @@ record LostThings(String brokers, String published, String received) implements 
         return database;
     }
 
-    private static ProducerRecord<String, byte[]> event(String topic, int key, String service, byte[] payload) {
+    private static ProducerRecord<String, byte[]> event(
+            String topic, int key, String service, String type, byte[] payload) {
         var record = new ProducerRecord<>(topic, "thing-" + key, payload);
         Map.of(
                         CloudEventHeaders.ID,
                         EventIds.next(System.currentTimeMillis()).toString(),
                         CloudEventHeaders.TYPE,
-                        "ThingHappened",
+                        type,
                         CloudEventHeaders.SOURCE,
                         "/paysaga/" + service,
                         CloudEventHeaders.TIME,

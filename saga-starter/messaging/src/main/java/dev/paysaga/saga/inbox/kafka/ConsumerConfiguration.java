@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.AccessCheck;
 import dev.paysaga.saga.IntegrationProperties;
 import dev.paysaga.saga.KafkaSettings;
+import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.Delivery;
@@ -124,6 +125,11 @@ public final class ConsumerConfiguration {
     @Bean
     Readiness sagaReadiness(ApplicationContext context) {
         return new Readiness(context);
+    }
+
+    @Bean
+    PeriodicTask sagaSchemaIdCheck(ConfluentWire wire, SagaDatabase database, Readiness readiness) {
+        return SchemaIdCheck.task(wire, database.jdbc(), readiness);
     }
 
     @Bean

@@ -142,6 +142,12 @@ final class Replica implements AutoCloseable {
         send(bumps.stream().map(bump -> record(topic, bump)).toList());
     }
 
+    void publishWithType(Bumped bump) {
+        var record = record(Counters.BUMPS, bump);
+        record.headers().add(CloudEventHeaders.TYPE, bytes(bump.getSchema().getName()));
+        send(List.of(record));
+    }
+
     private ProducerRecord<byte[], byte[]> record(String topic, Bumped bump) {
         var record = new ProducerRecord<>(topic, bytes(bump.counter().toString()), wire.encode(topic, bump));
         record.headers().add(CloudEventHeaders.ID, bytes(id(bump).toString()));
