@@ -249,6 +249,8 @@ services:
       # H2 would otherwise acknowledge a schema before it is on disk, and give its id to another one after a crash.
       APICURIO_DATASOURCE_URL: jdbc:h2:file:/data/registry;WRITE_DELAY=0
       QUARKUS_BANNER_ENABLED: "false"
+      # The services check their schema ids every few seconds.
+      QUARKUS_HTTP_ACCESS_LOG_ENABLED: "false"
       # The image chooses a collector itself, and a JVM that is told of two does not start.
       GC_CONTAINER_OPTIONS: -XX:+UseSerialGC
       JAVA_OPTS_APPEND: -Xmx256m -XX:TieredStopAtLevel=1

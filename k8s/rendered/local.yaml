@@ -1933,6 +1933,8 @@ spec:
           value: FULL_TRANSITIVE
         - name: APICURIO_DATASOURCE_URL
           value: jdbc:h2:file:/data/registry;WRITE_DELAY=0
+        - name: QUARKUS_HTTP_ACCESS_LOG_ENABLED
+          value: "false"
         - name: GC_CONTAINER_OPTIONS
           value: -XX:+UseSerialGC
         - name: JAVA_OPTS_APPEND

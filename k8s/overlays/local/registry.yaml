@@ -43,6 +43,8 @@ spec:
             - { name: APICURIO_RULES_GLOBAL_COMPATIBILITY, value: FULL_TRANSITIVE }
             # H2 would otherwise acknowledge a schema before it is on disk, and give its id to another one after a crash.
             - { name: APICURIO_DATASOURCE_URL, value: "jdbc:h2:file:/data/registry;WRITE_DELAY=0" }
+            # The services check their schema ids every few seconds.
+            - { name: QUARKUS_HTTP_ACCESS_LOG_ENABLED, value: "false" }
             # The image chooses a collector itself, and a JVM that is told of two does not start.
             - { name: GC_CONTAINER_OPTIONS, value: "-XX:+UseSerialGC" }
             - { name: JAVA_OPTS_APPEND, value: -Xmx256m }

@@ -49,6 +49,8 @@ public final class RegistryProcess implements StackProcess {
                 .add("-Dquarkus.management.host=127.0.0.1")
                 .add("-Dquarkus.management.port=" + ports.management(name()).number())
                 .add("-Dquarkus.banner.enabled=false")
+                // The services check their schema ids every few seconds.
+                .add("-Dquarkus.http.access-log.enabled=false")
                 .add("-Dapicurio.rules.global.compatibility=FULL_TRANSITIVE")
                 .add("-jar", program.toString())
                 // Otherwise H2 acknowledges a schema before it is on disk, and can assign its id again after a crash.
