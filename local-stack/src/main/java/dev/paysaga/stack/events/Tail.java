@@ -46,6 +46,9 @@ public final class Tail implements AutoCloseable {
                         bootstrapServers,
                         ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                         false,
+                        // After Kafka has deleted records, continue with the remaining ones.
+                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                        "earliest",
                         ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                         false,
                         ConsumerConfig.ISOLATION_LEVEL_CONFIG,
@@ -86,6 +89,7 @@ public final class Tail implements AutoCloseable {
      *
      * @param id the id of the event; null if it has none
      * @param type the simple name of the event; {@code ?} if unknown
+     * @param declaredType the value of {@code ce_type}; null if it has none
      * @param source the value of {@code ce_source}; empty if it has none
      * @param time the time of the event; without one, that of the record
      * @param event null if it cannot be decoded
@@ -98,6 +102,7 @@ public final class Tail implements AutoCloseable {
             @Nullable String key,
             @Nullable String id,
             String type,
+            @Nullable String declaredType,
             String source,
             Instant time,
             @Nullable SpecificRecord event,
@@ -140,6 +145,7 @@ public final class Tail implements AutoCloseable {
                 record.key() == null ? null : new String(record.key(), StandardCharsets.UTF_8),
                 header(record, CloudEventHeaders.ID),
                 type == null ? "?" : type,
+                header(record, CloudEventHeaders.TYPE),
                 source == null ? "" : source,
                 time(record),
                 event,

@@ -11,10 +11,13 @@ import dev.paysaga.stack.chaos.clients.MerchantServers;
 import dev.paysaga.stack.chaos.clients.OrderRequestPublisher;
 import dev.paysaga.stack.chaos.clients.Promises;
 import dev.paysaga.stack.chaos.clients.UnknownRefunds;
+import dev.paysaga.stack.chaos.faults.Fault;
 import dev.paysaga.stack.chaos.faults.FaultInjector;
+import dev.paysaga.stack.chaos.faults.FaultNames;
 import dev.paysaga.stack.chaos.faults.FaultSchedule;
 import dev.paysaga.stack.chaos.faults.NetworkFaults;
 import dev.paysaga.stack.chaos.faults.ProcessSupervisor;
+import dev.paysaga.stack.chaos.faults.RequestGaps;
 import dev.paysaga.stack.chaos.faults.RunLog;
 import dev.paysaga.stack.chaos.faults.ScheduledFault;
 import dev.paysaga.stack.chaos.faults.StandbyFaults;
@@ -23,6 +26,7 @@ import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.chaos.verdict.Evidence;
 import dev.paysaga.stack.chaos.verdict.RunAudit;
 import dev.paysaga.stack.chaos.verdict.RunTotals;
+import dev.paysaga.stack.chaos.verdict.SchemaAudit;
 import dev.paysaga.stack.chaos.verdict.Verdict;
 import dev.paysaga.stack.chaos.verdict.WebhookAudit;
 import dev.paysaga.stack.client.LedgerClient;
@@ -42,6 +46,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
@@ -74,6 +79,7 @@ public final class Chaos {
     private final PrintStream out;
     private final Services services;
     private final RunLog log = new RunLog();
+    private final RequestGaps gaps = new RequestGaps();
     private final AtomicBoolean abandoned = new AtomicBoolean();
     private final ScheduleRunner runner;
     private final @Nullable StandbyFaults standbys;
@@ -104,23 +110,32 @@ public final class Chaos {
     }
 
     /**
-     * Runs all kinds of faults with all kinds of clients.
+     * Runs faults with all kinds of clients.
      *
+     * @param named the kinds of faults; null for all {@link Fault#defaults defaults} that this system allows
      * @param network the faults of connections and clocks
      * @param length of the load and the faults
      * @param rate clients a second
      * @param interval between two faults
      * @param providerFaults the share of the provider's requests and callbacks that get a fault
-     * @throws StackFailure if the system cannot be checked afterwards
+     * @throws StackFailure if a named kind has no target, or the system cannot be checked afterwards
      */
     public ChaosResult run(
-            NetworkFaults network, long seed, Duration length, int rate, Duration interval, double providerFaults) {
-        List<ScheduledFault> schedule =
-                FaultSchedule.of(seed, length, interval, FaultInjector.targets(system, network, standbys != null));
+            @Nullable Set<Fault> named,
+            NetworkFaults network,
+            long seed,
+            Duration length,
+            int rate,
+            Duration interval,
+            double providerFaults) {
+        List<ScheduledFault> schedule = FaultSchedule.of(seed, length, interval, targets(named, network));
         String setting = "%.3g minutes at %d clients/s, a fault every %d s, %.0f%% provider faults"
                 .formatted(length.toSeconds() / 60.0, rate, interval.toSeconds(), 100 * providerFaults);
         if (standbys != null) {
             setting += standbys.losesCommits() ? ", asynchronous standbys" : ", synchronous standbys";
+        }
+        if (named != null) {
+            setting += ", only " + FaultNames.format(named);
         }
         out.printf("%s, seed %d: %d faults%n", setting, seed, schedule.size());
         network.limits().forEach(out::println);
@@ -131,7 +146,7 @@ public final class Chaos {
         return check(seed, setting, tasks, cards, counts, (clients, supervisor, recovery) -> {
             Evidence.Faults faults = runner.run(
                     schedule,
-                    new FaultInjector(system, supervisor, network, standbys)::inject,
+                    new FaultInjector(system, supervisor, network, standbys, gaps)::inject,
                     recovery::measure,
                     () -> clients.run(rate, length));
             long notInjected = faults.notInjected().size();
@@ -145,8 +160,20 @@ public final class Chaos {
                                 .mapToLong(Long::longValue)
                                 .sum());
             }
-            return faults;
+            return named == null ? faults : faults.requiring(named, schedule);
         });
+    }
+
+    private Map<Fault, List<String>> targets(@Nullable Set<Fault> named, NetworkFaults network) {
+        Map<Fault, List<String>> targets =
+                FaultInjector.targets(named == null ? Fault.defaults() : named, system, network, standbys != null);
+        targets.forEach((kind, possible) -> {
+            if (named != null && possible.isEmpty()) {
+                throw new StackFailure("The fault " + kind.optionName() + " has no target in this system. "
+                        + String.join(" ", network.limits()));
+            }
+        });
+        return targets;
     }
 
     /**
@@ -318,7 +345,7 @@ public final class Chaos {
                 .filter(PaymentSystem.State::isReady)
                 .map(PaymentSystem.State::name)
                 .toList();
-        var audit = new RunAudit(system, run, standbys);
+        var audit = new RunAudit(system, run, standbys, gaps);
         CardVerdict cardVerdict =
                 cards == null ? null : new CardVerdict(system.databases(), cards, new UnknownRefunds(system, run), run);
         // Its own connections, so that it does not wait for those of the clients.
@@ -343,6 +370,12 @@ public final class Chaos {
 
             var broken = new ArrayList<>(runner.failedFailovers());
             broken.addAll(outcomes.failures());
+            if (gaps.count() > 0) {
+                waiting.until("order-service has reported the deleted requests");
+                if (audit.awaitGapReport()) {
+                    counts.put("order requests sent again", (long) requests.publishAgain(gaps::cover));
+                }
+            }
             try {
                 settle(audit, cardVerdict, waiting);
             } catch (NoResponse silent) {
@@ -356,6 +389,9 @@ public final class Chaos {
 
             waiting.until("the responses are compared with the databases");
             broken.addAll(audit.broken(promises, pending.none()));
+            if (runner.recoveries().containsKey(Fault.REGISTRY_EMPTIED)) {
+                broken.addAll(SchemaAudit.of(system, run));
+            }
             broken.addAll(WebhookAudit.of(system.databases(), run, servers.arrivals()));
             counts.put("webhooks", (long) servers.arrivals().size());
             if (cardVerdict != null) {

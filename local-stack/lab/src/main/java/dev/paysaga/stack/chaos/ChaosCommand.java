@@ -1,22 +1,32 @@
 package dev.paysaga.stack.chaos;
 
 import dev.paysaga.stack.chaos.faults.ContainerNetworks;
+import dev.paysaga.stack.chaos.faults.Fault;
+import dev.paysaga.stack.chaos.faults.FaultNames;
 import dev.paysaga.stack.chaos.faults.NetworkFaults;
 import dev.paysaga.stack.chaos.faults.Proxies;
 import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.cli.Terminal;
+import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.stack.processes.StandbyMode;
 import dev.paysaga.stack.processes.compose.ComposeSystem;
 import dev.paysaga.stack.processes.embedded.Stack;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,6 +52,16 @@ public final class ChaosCommand extends PaysagaCommand {
 
     @Option(names = "--seed", description = "The same seed gives the same faults and clients; random by default.")
     private @Nullable Long seed;
+
+    @Option(
+            names = "--faults",
+            arity = "1..*",
+            paramLabel = "KIND",
+            completionCandidates = KindNames.class,
+            description = "Inject only these kinds, separated by commas: ${COMPLETION-CANDIDATES}."
+                    + " Those from records-expired on run only when named, because they change the stack permanently:"
+                    + " they delete data or add partitions.")
+    private @Nullable List<String> faults;
 
     @Option(names = "--every", defaultValue = "10", description = "Seconds between two faults (${DEFAULT-VALUE}).")
     private double every;
@@ -75,6 +95,14 @@ public final class ChaosCommand extends PaysagaCommand {
             description = "Connect the services through the installed PgBouncer, and add it to the targets of faults.")
     private boolean pooler;
 
+    /** For the help. */
+    static final class KindNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.stream(Fault.values()).map(Fault::optionName).iterator();
+        }
+    }
+
     @Override
     public Integer call() {
         if (minutes <= 0 || rate < 1 || every < 1) {
@@ -89,21 +117,75 @@ public final class ChaosCommand extends PaysagaCommand {
         if (against == Backend.COMPOSE && pooler) {
             throw usageError("--pooler needs the embedded stack: the containers have no pooler");
         }
-        ChaosResult result = against == Backend.COMPOSE ? inContainers() : embedded();
+        Set<Fault> named = namedFaults();
+        ChaosResult result = against == Backend.COMPOSE ? inContainers(named) : embedded(named);
+        if (!result.clean()) {
+            Terminal.OUT.println("Repeat this run with: " + Layout.command(arguments(result.seed())));
+        }
         if (markdown != null) {
             append(markdown, result.markdown() + "\n");
         }
         return result.verdict().exitCode();
     }
 
-    private ChaosResult inContainers() {
-        ComposeSystem system = compose();
-        try (var networks = new ContainerNetworks(system)) {
-            return run(new Chaos(system, Terminal.OUT), networks);
+    /** Null without {@code --faults}. */
+    private @Nullable Set<Fault> namedFaults() {
+        if (faults == null) {
+            return null;
+        }
+        Set<Fault> named;
+        try {
+            named = FaultNames.parse(faults);
+        } catch (IllegalArgumentException invalid) {
+            throw usageError(String.valueOf(invalid.getMessage()));
+        }
+        if (against == Backend.COMPOSE) {
+            refuse(named, Fault::deletesFiles, "needs the embedded stack: chaos cannot delete a container's files");
+        }
+        if (standbys == StandbyMode.NONE) {
+            refuse(named, kind -> kind == Fault.LAG || kind == Fault.FAILOVER, "needs --standbys");
+        } else {
+            refuse(
+                    named,
+                    Fault::deletesRecords,
+                    "cannot run with --standbys, whose verdict needs every record in Kafka");
+        }
+        return named;
+    }
+
+    private void refuse(Set<Fault> named, Predicate<Fault> impossible, String reason) {
+        List<Fault> refused = named.stream().filter(impossible).toList();
+        if (!refused.isEmpty()) {
+            throw usageError("--faults " + FaultNames.format(refused) + " " + reason);
         }
     }
 
-    private ChaosResult embedded() {
+    /** The arguments that give the same clients and the same schedule. */
+    String arguments(long usedSeed) {
+        Set<Fault> named = namedFaults();
+        return "chaos --minutes " + plain(minutes) + " --rate " + rate + " --seed " + usedSeed + " --every "
+                + plain(every)
+                + " --provider-faults " + plain(providerFaults)
+                + (named == null ? "" : " --faults " + FaultNames.format(named))
+                + (standbys == StandbyMode.NONE
+                        ? ""
+                        : " --standbys " + standbys.name().toLowerCase(Locale.ROOT))
+                + (pooler ? " --pooler" : "")
+                + (against == Backend.COMPOSE ? " --against compose" : "");
+    }
+
+    private static String plain(double number) {
+        return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+    }
+
+    private ChaosResult inContainers(@Nullable Set<Fault> named) {
+        ComposeSystem system = compose();
+        try (var networks = new ContainerNetworks(system)) {
+            return run(new Chaos(system, Terminal.OUT), networks, named);
+        }
+    }
+
+    private ChaosResult embedded(@Nullable Set<Fault> named) {
         Stack direct = stack();
         direct.usePooler(pooler);
         var proxies = new Proxies(direct.ports());
@@ -129,7 +211,7 @@ public final class ChaosCommand extends PaysagaCommand {
                 Terminal.OUT.println("Archiving classes for faster starts ...");
                 stack.archiveClasses();
             }
-            return run(chaos, proxies);
+            return run(chaos, proxies, named);
         } finally {
             direct.down();
             removeHook(interruption);
@@ -144,8 +226,9 @@ public final class ChaosCommand extends PaysagaCommand {
         }
     }
 
-    private ChaosResult run(Chaos chaos, NetworkFaults network) {
+    private ChaosResult run(Chaos chaos, NetworkFaults network, @Nullable Set<Fault> named) {
         return chaos.run(
+                named,
                 network,
                 seed == null ? ThreadLocalRandom.current().nextLong(1_000_000) : seed,
                 Duration.ofMillis((long) (minutes * 60_000)),

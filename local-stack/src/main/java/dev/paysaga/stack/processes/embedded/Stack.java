@@ -210,6 +210,19 @@ public final class Stack implements PaymentSystem, Standbys {
         });
     }
 
+    /**
+     * Deletes the data of one server, as the loss of its disk does.
+     *
+     * @param name {@code kafka} or {@code registry}
+     * @throws StackFailure if it is running
+     */
+    public void deleteData(String name) {
+        if (RunningProcess.find(layout, process(name).name()) != null) {
+            throw new StackFailure("Cannot delete the data of " + name + " while it is running.");
+        }
+        Layout.delete(layout.data(name));
+    }
+
     /** Whether any process was started and not stopped, even if it was killed. */
     public boolean isRunning() {
         return !RunningProcess.names(layout).isEmpty();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** Publishes requests for orders to Kafka. */
 public final class OrderRequestPublisher implements AutoCloseable {
@@ -25,8 +26,33 @@ public final class OrderRequestPublisher implements AutoCloseable {
 
     public OrderRequestPublisher(PaymentSystem system, Promises promises) {
         this.promises = promises;
-        this.publisher =
-                new Publisher(new PaymentSaga(), ConfluentWire.of(system.registryUrl()), system.bootstrapServers());
+        ConfluentWire wire = ConfluentWire.of(system.registryUrl());
+        // Before the faults: an emptied registry would give this schema the id of another one.
+        wire.register(new PaymentSaga(), List.of(TOPIC));
+        this.publisher = new Publisher(new PaymentSaga(), wire, system.bootstrapServers());
+    }
+
+    /**
+     * Publishes the requests again that the broker acknowledged at these times.
+     *
+     * @return their number
+     * @throws IllegalStateException if the broker does not acknowledge one
+     */
+    public int publishAgain(Predicate<Instant> acknowledged) {
+        List<Terms> again = promises.given().stream()
+                .filter(promise -> promise instanceof Promise.Requested && acknowledged.test(promise.at()))
+                .map(promise -> ((Promise.Requested) promise).terms())
+                .distinct()
+                .toList();
+        try {
+            for (Terms terms : again) {
+                publish(terms);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+        return again.size();
     }
 
     /** Publishes a request, and repeats it until the broker has acknowledged it. */

@@ -1,6 +1,10 @@
 package dev.paysaga.stack.chaos.faults;
 
-/** The kinds of faults. */
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/** The kinds of faults. Their order is part of each seed's schedule, so add new ones at the end. */
 public enum Fault {
     /** SIGKILL; the process is started again after a while. */
     KILL("killed"),
@@ -27,7 +31,17 @@ public enum Fault {
     /** Replication to a database's standby is cut for a while. */
     LAG("not replicated"),
     /** Replication is cut for a while; then the primary is killed and its standby promoted. */
-    FAILOVER("failed over after lagging");
+    FAILOVER("failed over after lagging"),
+    /** Kafka deletes all records of a topic, including some that a consumer has not read. */
+    RECORDS_EXPIRED("records expired"),
+    /** A topic with unread records is deleted and created again. */
+    TOPIC_RECREATED("topic recreated"),
+    /** A topic gets more partitions, and its producer uses them at once. */
+    PARTITIONS_ADDED("partitions added"),
+    /** The schema registry is killed, and starts again without its data. */
+    REGISTRY_EMPTIED("registry emptied"),
+    /** The broker is killed, and starts again without its data. */
+    KAFKA_EMPTIED("Kafka emptied");
 
     private final String text;
 
@@ -38,5 +52,34 @@ public enum Fault {
     /** What has happened to the target, such as {@code killed}. Reports contain this text. */
     public String text() {
         return text;
+    }
+
+    /** The name for {@code --faults}, such as {@code records-expired}. */
+    public String optionName() {
+        return text.toLowerCase(Locale.ROOT).replace(' ', '-');
+    }
+
+    /** The kinds of a run that names none. */
+    public static Set<Fault> defaults() {
+        return EnumSet.range(KILL, FAILOVER);
+    }
+
+    /** Whether its effect on the stack outlasts the run. Such a kind runs only when it is named. */
+    public boolean isPermanent() {
+        return !defaults().contains(this);
+    }
+
+    /** Whether it removes records from Kafka. */
+    public boolean deletesRecords() {
+        return needsUnreadRecords() || this == KAFKA_EMPTIED;
+    }
+
+    /** Whether it deletes a server's files, which only the embedded stack allows. */
+    public boolean deletesFiles() {
+        return this == REGISTRY_EMPTIED || this == KAFKA_EMPTIED;
+    }
+
+    boolean needsUnreadRecords() {
+        return this == RECORDS_EXPIRED || this == TOPIC_RECREATED;
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -20,15 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Causes the faults of a schedule, and ends them. */
 public final class FaultInjector {
-
-    private static final List<String> REPLAYED = List.of(
-            "order.requests",
-            "order.events",
-            "order.compensations",
-            "inventory.events",
-            "inventory.compensations",
-            "account.events",
-            "account.compensations");
 
     /** Ends all sessions except its own, including the walsender of the relay. */
     private static final String CUT =
@@ -51,33 +43,45 @@ public final class FaultInjector {
     private final ProcessSupervisor supervisor;
     private final NetworkFaults network;
     private final TopicFaults records;
+    private final PermanentFaults permanent;
     private final @Nullable StandbyFaults standbys;
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
 
-    /** @param standbys null for a run without lag and failover */
+    /**
+     * @param standbys null for a run without lag and failover
+     * @param gaps receives the periods in which order requests were deleted
+     */
     public FaultInjector(
             PaymentSystem system,
             ProcessSupervisor supervisor,
             NetworkFaults network,
-            @Nullable StandbyFaults standbys) {
+            @Nullable StandbyFaults standbys,
+            RequestGaps gaps) {
         this.standbys = standbys;
         this.system = system;
         this.supervisor = supervisor;
         this.network = network;
         this.records = new TopicFaults(system.bootstrapServers());
+        this.permanent = new PermanentFaults(system, supervisor, gaps);
     }
 
-    /** The possible targets of each kind of fault in this system. */
-    public static Map<Fault, List<String>> targets(PaymentSystem system, NetworkFaults network, boolean standbys) {
+    /** The possible targets of these kinds of faults in this system. */
+    public static Map<Fault, List<String>> targets(
+            Set<Fault> kinds, PaymentSystem system, NetworkFaults network, boolean standbys) {
         List<String> processes = system.states().stream()
                 .map(PaymentSystem.State::name)
                 .filter(name -> !name.endsWith(Databases.STANDBY) && !name.equals("shop"))
                 .toList();
+        return targets(kinds, processes, network, standbys);
+    }
+
+    static Map<Fault, List<String>> targets(
+            Set<Fault> kinds, List<String> processes, NetworkFaults network, boolean standbys) {
         List<String> services = Databases.SERVICES;
         List<String> databases =
                 services.stream().map(service -> service + "-db").toList();
         var targets = new EnumMap<Fault, List<String>>(Fault.class);
-        for (Fault fault : Fault.values()) {
+        for (Fault fault : kinds) {
             targets.put(
                     fault,
                     switch (fault) {
@@ -90,7 +94,16 @@ public final class FaultInjector {
                         case CUT_CONNECTIONS, FULL_DISK -> databases;
                         case DELAY -> network.slowLinks();
                         case PARTITION -> network.links();
-                        case REPLAY -> REPLAYED;
+                        case REPLAY, RECORDS_EXPIRED, TOPIC_RECREATED ->
+                            TargetTopic.ALL.stream().map(TargetTopic::name).toList();
+                        // The clients' producer would not notice new partitions for five minutes.
+                        case PARTITIONS_ADDED ->
+                            TargetTopic.ALL.stream()
+                                    .filter(topic -> topic.producer() != null)
+                                    .map(TargetTopic::name)
+                                    .toList();
+                        case REGISTRY_EMPTIED -> List.of("registry");
+                        case KAFKA_EMPTIED -> List.of("kafka");
                         case REWIND -> services;
                         case REPLICA -> network.replicas();
                         case CLOCK -> network.hasClocks() ? services : List.of();
@@ -112,13 +125,15 @@ public final class FaultInjector {
      */
     public void inject(ScheduledFault injection) {
         // A fault can take longer than the schedule allows for. A failover must not be killed while it moves files.
-        Lock lock = locks.computeIfAbsent(injection.target(), target -> new ReentrantLock(true));
-        lock.lock();
+        List<Lock> held = ScheduledFault.occupied(injection.fault(), injection.target()).stream()
+                .map(name -> locks.computeIfAbsent(name, any -> new ReentrantLock(true)))
+                .toList();
+        held.forEach(Lock::lock);
         try {
             // A failover that fails is a finding, which another attempt would hide.
             retry(injection.fault() == Fault.FAILOVER ? Duration.ZERO : RETRYING, () -> cause(injection));
         } finally {
-            lock.unlock();
+            held.forEach(Lock::unlock);
         }
     }
 
@@ -183,6 +198,13 @@ public final class FaultInjector {
                 waitFor(injection.lasting());
                 restart(target, Duration.ZERO);
             }
+            case RECORDS_EXPIRED ->
+                permanent.deleteUnread(TargetTopic.named(target), injection.lasting(), TopicAdmin::deleteRecords);
+            case TOPIC_RECREATED ->
+                permanent.deleteUnread(TargetTopic.named(target), injection.lasting(), TopicAdmin::recreate);
+            case PARTITIONS_ADDED -> permanent.addPartitions(TargetTopic.named(target));
+            case REGISTRY_EMPTIED -> permanent.empty(target);
+            case KAFKA_EMPTIED -> permanent.emptyKafka();
         }
     }
 
@@ -214,7 +236,7 @@ public final class FaultInjector {
         }
     }
 
-    private static void requireRunning(boolean running) {
+    static void requireRunning(boolean running) {
         if (!running) {
             throw new IllegalStateException("it was not running");
         }

@@ -25,6 +25,9 @@ public final class FaultSchedule {
 
     private static final Duration LONGEST_FAILOVER_INTERVAL = Duration.ofSeconds(75);
 
+    /** A fault that waits for unread records needs clients that still send orders. */
+    private static final Duration LOAD_FOR_UNREAD_RECORDS = Duration.ofSeconds(40);
+
     private final Random random;
     private final Map<Fault, List<String>> targets;
     private final Deque<Fault> faults = new ArrayDeque<>();
@@ -89,7 +92,19 @@ public final class FaultSchedule {
                     .sorted()
                     .toList()));
         }
-        return faults.isEmpty() ? null : plan(faults.removeFirst(), at, left);
+        if (faults.isEmpty()) {
+            return null;
+        }
+        Fault fault = faults.removeFirst();
+        if (fault.needsUnreadRecords() && left.compareTo(LOAD_FOR_UNREAD_RECORDS) < 0) {
+            return null;
+        }
+        ScheduledFault planned = plan(fault, at, left);
+        if (planned == null && fault.isPermanent()) {
+            // Most of these kinds occupy the broker. Without a second chance, a short run would lack some of them.
+            faults.addLast(fault);
+        }
+        return planned;
     }
 
     private @Nullable ScheduledFault plan(Fault fault, Duration at, Duration left) {
@@ -101,7 +116,8 @@ public final class FaultSchedule {
         if (lasting.compareTo(left) > 0) {
             lasting = left;
         }
-        busyUntil.put(target, at.plus(lasting).plus(PAUSE_AFTER_FAULT));
+        Duration free = at.plus(lasting).plus(PAUSE_AFTER_FAULT);
+        ScheduledFault.occupied(fault, target).forEach(name -> busyUntil.put(name, free));
         return new ScheduledFault(at, fault, target, lasting);
     }
 
@@ -112,7 +128,9 @@ public final class FaultSchedule {
             left.addAll(shuffled(all));
         }
         for (String target : List.copyOf(left)) {
-            if (busyUntil.getOrDefault(target, Duration.ZERO).compareTo(at) <= 0) {
+            if (ScheduledFault.occupied(fault, target).stream()
+                    .allMatch(
+                            name -> busyUntil.getOrDefault(name, Duration.ZERO).compareTo(at) <= 0)) {
                 left.remove(target);
                 return target;
             }
@@ -131,7 +149,9 @@ public final class FaultSchedule {
             case FULL_DISK -> milliseconds(2_000, 12_000);
             case REPLICA -> milliseconds(20_000, 40_000);
             case CLOCK -> milliseconds(30_000, 50_000);
-            case RESTART, CUT_CONNECTIONS, REPLAY, REWIND -> Duration.ZERO;
+            case RECORDS_EXPIRED, TOPIC_RECREATED -> milliseconds(4_000, 10_000);
+            case RESTART, CUT_CONNECTIONS, REPLAY, REWIND, PARTITIONS_ADDED, REGISTRY_EMPTIED, KAFKA_EMPTIED ->
+                Duration.ZERO;
         };
     }
 

@@ -54,6 +54,8 @@ final class TopicFaults {
                 bootstrapServers,
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false,
+                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                "earliest",
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
                 IsolationLevel.READ_COMMITTED.toString(),
                 ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
@@ -121,11 +123,13 @@ final class TopicFaults {
                 committed.keySet().forEach(partition -> earliest.put(partition, OffsetSpec.earliest()));
                 var first = admin.listOffsets(earliest).all().get(SECONDS, TimeUnit.SECONDS);
                 var back = new HashMap<TopicPartition, OffsetAndMetadata>();
-                committed.forEach((partition, offset) -> back.put(
-                        partition,
-                        new OffsetAndMetadata(Math.max(
-                                Objects.requireNonNull(first.get(partition)).offset(),
-                                offset.offset() - random.nextInt(2 * REPEATED)))));
+                committed.forEach((partition, offset) -> {
+                    long earlier = Math.max(
+                            Objects.requireNonNull(first.get(partition)).offset(),
+                            offset.offset() - random.nextInt(2 * REPEATED));
+                    // Never forward, which would hide that unread records have expired.
+                    back.put(partition, new OffsetAndMetadata(Math.min(earlier, offset.offset())));
+                });
                 admin.alterConsumerGroupOffsets(group, back).all().get(SECONDS, TimeUnit.SECONDS);
                 rewound = true;
             }

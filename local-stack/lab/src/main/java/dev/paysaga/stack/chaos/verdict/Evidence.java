@@ -1,7 +1,10 @@
 package dev.paysaga.stack.chaos.verdict;
 
+import dev.paysaga.stack.chaos.faults.Fault;
+import dev.paysaga.stack.chaos.faults.ScheduledFault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a run has really done. A run without faults or without paid orders finds no difference either, so it must not count as clean.
@@ -24,12 +27,28 @@ public record Evidence(Faults faults, Clients clients, List<Work> work, boolean 
     /**
      * @param notInjected each scheduled fault that could not be injected, with the reason
      * @param notRecovered each fault after which no order was paid within the time limit
+     * @param notScheduled each kind that the user has named, and that the schedule lacks
      */
-    public record Faults(int scheduled, List<String> notInjected, List<String> notRecovered) {
+    public record Faults(int scheduled, List<String> notInjected, List<String> notRecovered, List<Fault> notScheduled) {
 
         public Faults {
             notInjected = List.copyOf(notInjected);
             notRecovered = List.copyOf(notRecovered);
+            notScheduled = List.copyOf(notScheduled);
+        }
+
+        /** Of a run that names no kinds. */
+        public Faults(int scheduled, List<String> notInjected, List<String> notRecovered) {
+            this(scheduled, notInjected, notRecovered, List.of());
+        }
+
+        /** The same for a run that must have each of these kinds. */
+        public Faults requiring(Set<Fault> named, List<ScheduledFault> schedule) {
+            List<Fault> absent = named.stream()
+                    .filter(kind -> schedule.stream().noneMatch(fault -> fault.fault() == kind))
+                    .sorted()
+                    .toList();
+            return new Faults(scheduled, notInjected, notRecovered, absent);
         }
 
         /** All of these faults were injected. */
@@ -53,6 +72,9 @@ public record Evidence(Faults faults, Clients clients, List<Work> work, boolean 
         if (faults.scheduled() == 0) {
             missing.add("No fault was scheduled. Raise --minutes, or lower --every.");
         }
+        faults.notScheduled()
+                .forEach(kind -> missing.add(
+                        "The run was too short for " + kind.optionName() + ". Raise --minutes, or lower --every."));
         faults.notInjected()
                 .forEach(fault -> missing.add("A fault was not injected: " + fault
                         + ". Remove that cause, or raise --every so that fewer faults overlap."));

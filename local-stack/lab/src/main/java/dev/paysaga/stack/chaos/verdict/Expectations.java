@@ -1,5 +1,6 @@
 package dev.paysaga.stack.chaos.verdict;
 
+import dev.paysaga.events.Topics;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.stack.chaos.clients.ClientLoad;
 import dev.paysaga.stack.chaos.clients.Promise.Terms;
@@ -13,8 +14,9 @@ import java.util.Set;
  *
  * @param orders the run's orders by id
  * @param failedOver the services whose database has failed over
+ * @param requestGaps how many faults have deleted records of {@code order.requests}
  */
-record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedLosses losses) {
+record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedLosses losses, int requestGaps) {
 
     /** The differences that a recorded loss explains, and that the console has reported to the operators. */
     List<Difference> tolerated(List<Difference> books, OpenWorkOrders open) {
@@ -24,11 +26,22 @@ record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedL
     /** @param books a work order about one of these differences is no further finding */
     List<WorkOrder> unexpected(List<Difference> books, OpenWorkOrders open) {
         return open.all().stream()
-                .filter(workOrder -> !isExpected(workOrder) && books.stream().noneMatch(workOrder::reports))
+                .filter(workOrder ->
+                        !isExpected(workOrder, open) && books.stream().noneMatch(workOrder::reports))
                 .toList();
     }
 
-    private boolean isExpected(WorkOrder workOrder) {
+    /** The work orders that are due and not open. One can cover several gaps, which a stopped service finds together. */
+    List<Difference> missing(OpenWorkOrders open) {
+        return requestGaps > 0 && open.requestGaps() == 0
+                ? List.of(new Difference(
+                        "work-order-missing",
+                        Topics.ORDER_REQUESTS,
+                        "a fault deleted its records, and order-service has opened no EVENTS_LOST"))
+                : List.of();
+    }
+
+    private boolean isExpected(WorkOrder workOrder, OpenWorkOrders open) {
         Terms order = orders.get(workOrder.aggregateId());
         return switch (workOrder.kind()) {
             // PayerAudit checks the amount of each debt about a card order.
@@ -36,6 +49,7 @@ record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedL
                 order != null && (order.byCard() || workOrder.refundNo().equals(ClientLoad.LATE));
             case "REFUND_OWED", "CHARGED_BACK", "REPAID_TWICE" -> order != null && order.byCard();
             case "REQUESTS_LOST" -> failedOver.contains(workOrder.service());
+            case "EVENTS_LOST" -> workOrder.reportsRequestGap() && open.requestGaps() <= requestGaps;
             case "MISSING_AFTER_RECOVERY" ->
                 order != null
                         && (workOrder.service().equals("account")

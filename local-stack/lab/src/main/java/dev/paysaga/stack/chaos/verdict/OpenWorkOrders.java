@@ -1,5 +1,6 @@
 package dev.paysaga.stack.chaos.verdict;
 
+import dev.paysaga.events.Topics;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Sql;
@@ -25,6 +26,11 @@ public record OpenWorkOrders(List<WorkOrder> all) {
             String refundNo,
             String detail,
             String merchant) {
+
+        /** Whether order-service has opened it for a gap in {@code order.requests}. */
+        boolean reportsRequestGap() {
+            return kind.equals("EVENTS_LOST") && service.equals("order") && detail.contains(Topics.ORDER_REQUESTS);
+        }
 
         /** Whether the console has opened it for this difference. */
         boolean reports(Difference difference) {
@@ -69,6 +75,10 @@ public record OpenWorkOrders(List<WorkOrder> all) {
                 .filter(workOrder ->
                         workOrder.merchant().isEmpty() || workOrder.merchant().contains(run))
                 .toList());
+    }
+
+    long requestGaps() {
+        return all.stream().filter(WorkOrder::reportsRequestGap).count();
     }
 
     boolean report(Difference difference) {

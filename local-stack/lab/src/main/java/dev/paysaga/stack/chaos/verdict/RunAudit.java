@@ -3,6 +3,7 @@ package dev.paysaga.stack.chaos.verdict;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.stack.chaos.clients.Promise;
 import dev.paysaga.stack.chaos.clients.Promises;
+import dev.paysaga.stack.chaos.faults.RequestGaps;
 import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.OpenWorkOrders.WorkOrder;
 import dev.paysaga.stack.client.Answer;
@@ -30,8 +31,10 @@ public final class RunAudit {
 
     private static final int RECONCILIATIONS = 24;
 
+    private static final int GAP_REPORT_SECONDS = 60;
+
     /**
-     * @param unexpected a finding for each open work order that the run does not explain
+     * @param unexpected a finding for each open work order that the run does not explain, and for each that is missing
      * @param tolerated the lost requests that asynchronous standbys may lose, and the differences that follow from them
      */
     public record Outcome(List<Difference> unexpected, List<Difference> tolerated) {}
@@ -39,6 +42,7 @@ public final class RunAudit {
     private final PaymentSystem system;
     private final String merchants;
     private final @Nullable StandbyFaults standbys;
+    private final RequestGaps gaps;
     private final Services services;
     private final String token;
     private final OpenWorkOrders before;
@@ -49,7 +53,9 @@ public final class RunAudit {
      * @param merchants the common prefix of the merchants' names
      * @param standbys null for a run without failovers
      */
-    public RunAudit(PaymentSystem system, String merchants, @Nullable StandbyFaults standbys) throws SQLException {
+    public RunAudit(PaymentSystem system, String merchants, @Nullable StandbyFaults standbys, RequestGaps gaps)
+            throws SQLException {
+        this.gaps = gaps;
         this.system = system;
         this.merchants = merchants;
         this.standbys = standbys;
@@ -61,6 +67,14 @@ public final class RunAudit {
     /** Waits until no service responds with 503 any more. */
     public void awaitRecovery() {
         Databases.ALL.forEach(service -> services.get(service, "/v1/work-orders?limit=1", token));
+    }
+
+    /** Waits until order-service has opened a work order about a gap in {@code order.requests}; false if it does not in time. */
+    public boolean awaitGapReport() throws SQLException {
+        for (int i = 0; i < GAP_REPORT_SECONDS && open().requestGaps() == 0; i++) {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        }
+        return open().requestGaps() > 0;
     }
 
     /**
@@ -93,7 +107,7 @@ public final class RunAudit {
      * @param counts receives the totals for the report
      */
     public Outcome workOrders(List<Difference> books, Map<String, Long> counts) throws SQLException {
-        var expectations = new Expectations(orders, failedOver(), losses);
+        var expectations = new Expectations(orders, failedOver(), losses, gaps.count());
         OpenWorkOrders open = open();
         for (int i = 0; i < RECONCILIATIONS && consoleLags(expectations, books, open); i++) {
             services.post(Databases.CONSOLE, "/v1/reconciliations", "{}", token);
@@ -106,13 +120,13 @@ public final class RunAudit {
             count(counts, "differences with a work order", rules(tolerated));
         }
         count(counts, "open work orders", open.all().stream().map(WorkOrder::kind));
+        Stream<Difference> unexpected = expectations.unexpected(books, open).stream()
+                .map(workOrder -> new Difference(
+                        "unexpected-work-order",
+                        workOrder.aggregateId(),
+                        workOrder.kind() + " of " + workOrder.service() + ": " + workOrder.detail()));
         return new Outcome(
-                expectations.unexpected(books, open).stream()
-                        .map(workOrder -> new Difference(
-                                "unexpected-work-order",
-                                workOrder.aggregateId(),
-                                workOrder.kind() + " of " + workOrder.service() + ": " + workOrder.detail()))
-                        .toList(),
+                Stream.concat(expectations.missing(open).stream(), unexpected).toList(),
                 Stream.concat(losses.requests().stream(), tolerated.stream()).toList());
     }
 

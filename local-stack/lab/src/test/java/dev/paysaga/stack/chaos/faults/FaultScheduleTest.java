@@ -6,10 +6,14 @@ import dev.paysaga.stack.processes.Databases;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultScheduleTest {
 
@@ -100,13 +104,73 @@ class FaultScheduleTest {
         }
     }
 
+    /** The hashes were recorded before {@code --faults} existed. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # seed, standbys, faults, hash
+            1, false, 175, 1405220218
+            7, false, 176, -1205599109
+            123456, false, 175, -158057789
+            1, true, 176, -928119029
+            7, true, 177, 162292613
+            123456, true, 175, 196297892
+            """)
+    void a_run_that_names_no_kinds_keeps_its_whole_schedule(long seed, boolean standbys, int faults, int hash) {
+        List<String> lines = schedule(seed, LENGTH, Fault.defaults(), standbys).stream()
+                .map(fault -> fault.at() + " " + fault.fault() + " " + fault.target() + " " + fault.lasting())
+                .toList();
+
+        assertThat(lines).hasSize(faults);
+        assertThat(lines.hashCode()).isEqualTo(hash);
+    }
+
+    @Test
+    void four_minutes_have_each_named_permanent_kind_and_no_other() {
+        Set<Fault> permanent = EnumSet.complementOf(EnumSet.copyOf(Fault.defaults()));
+
+        for (int seed = 0; seed < 1_000; seed++) {
+            assertThat(schedule(seed, Duration.ofMinutes(4), permanent, false))
+                    .as("seed %d", seed)
+                    .extracting(ScheduledFault::fault)
+                    .hasSameElementsAs(permanent);
+        }
+    }
+
+    @Test
+    void records_are_deleted_only_under_load_and_while_broker_and_services_have_no_other_fault() {
+        List<ScheduledFault> schedule = schedule(5, LENGTH, EnumSet.allOf(Fault.class), false);
+
+        assertThat(schedule)
+                .filteredOn(fault -> fault.fault().needsUnreadRecords())
+                .isNotEmpty()
+                .allSatisfy(deletion -> {
+                    assertThat(deletion.at()).isLessThanOrEqualTo(LENGTH.minusSeconds(40));
+                    assertThat(schedule)
+                            .filteredOn(other -> !other.equals(deletion) && overlap(other, deletion))
+                            .extracting(ScheduledFault::target)
+                            .doesNotContain("kafka")
+                            .doesNotContainAnyElementsOf(
+                                    TargetTopic.named(deletion.target()).services());
+                });
+    }
+
+    private static boolean overlap(ScheduledFault one, ScheduledFault other) {
+        return one.at().compareTo(other.at().plus(other.lasting())) <= 0
+                && other.at().compareTo(one.at().plus(one.lasting())) <= 0;
+    }
+
+    private static List<ScheduledFault> schedule(long seed, Duration length, Set<Fault> kinds, boolean standbys) {
+        return FaultSchedule.of(
+                seed, length, INTERVAL, FaultInjector.targets(kinds, PROCESSES, new StubNetwork(), standbys));
+    }
+
     private static List<ScheduledFault> schedule(long seed) {
         return FaultSchedule.of(seed, LENGTH, INTERVAL, targets());
     }
 
     private static Map<Fault, List<String>> targets() {
         var targets = new EnumMap<Fault, List<String>>(Fault.class);
-        for (Fault fault : Fault.values()) {
+        for (Fault fault : Fault.defaults()) {
             targets.put(fault, PROCESSES);
         }
         targets.remove(Fault.LAG);

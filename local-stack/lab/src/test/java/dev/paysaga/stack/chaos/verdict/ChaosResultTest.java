@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.reconciliation.Report;
+import dev.paysaga.stack.chaos.faults.Fault;
+import dev.paysaga.stack.chaos.faults.ScheduledFault;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,6 +65,17 @@ final class ChaosResultTest {
                 .singleElement()
                 .asString()
                 .startsWith("POST /v1/orders/{id}/captures never responded");
+    }
+
+    @Test
+    void a_named_kind_that_was_not_scheduled_is_missing_evidence() {
+        var schedule = List.of(new ScheduledFault(Duration.ZERO, Fault.KILL, "order", Duration.ZERO));
+        Evidence.Faults faults = ENOUGH.faults().requiring(Set.of(Fault.KILL, Fault.TOPIC_RECREATED), schedule);
+
+        assertThat(new Evidence(faults, ENOUGH.clients(), List.of(), true).missing())
+                .singleElement()
+                .asString()
+                .contains("too short for topic-recreated");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.paysaga.stack.chaos.clients.Promise.Terms;
 import dev.paysaga.stack.chaos.verdict.OpenWorkOrders.WorkOrder;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +32,8 @@ final class ExpectationsTest {
                     List.of(
                             new Promise.Deposit(Instant.EPOCH, "m", "ada", "d-1", 100),
                             new Promise.Deposit(Instant.EPOCH, "m", "ada", "d-2", 200)),
-                    List.of(new Promise.Receipt(Instant.EPOCH, "m", "tea", "r-1", 2))));
+                    List.of(new Promise.Receipt(Instant.EPOCH, "m", "tea", "r-1", 2))),
+            0);
 
     @ParameterizedTest(name = "{0} of {1} by {2}, with a work order about {3}: tolerated is {4}")
     @CsvSource(textBlock = """
@@ -79,6 +81,30 @@ final class ExpectationsTest {
             String service, String kind, String about, String refundNo, boolean expected) {
         assertThat(expectations.unexpected(List.of(), open(service, kind, about, refundNo, "")))
                 .hasSize(expected ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # gaps, work orders, service, topic, unexpected, missing
+            0, 0, order,     order.requests, 0, 0
+            0, 1, order,     order.requests, 1, 0
+            1, 0, order,     order.requests, 0, 1
+            1, 1, order,     order.requests, 0, 0
+            1, 2, order,     order.requests, 2, 0
+            2, 1, order,     order.requests, 0, 0
+            2, 2, order,     order.requests, 0, 0
+            1, 1, order,     account.events, 1, 1
+            1, 1, inventory, order.requests, 1, 1
+            """)
+    void lost_events_are_reported_exactly_when_order_requests_were_deleted(
+            int gaps, int workOrders, String service, String topic, int unexpected, int missing) {
+        var afterGaps = new Expectations(Map.of(), Set.of(), RecordedLosses.NONE, gaps);
+        var open = new OpenWorkOrders(Collections.nCopies(
+                workOrders,
+                new WorkOrder("id", service, "EVENTS_LOST", "", "", "Records of " + topic + " are lost", "")));
+
+        assertThat(afterGaps.unexpected(List.of(), open)).hasSize(unexpected);
+        assertThat(afterGaps.missing(open)).hasSize(missing);
     }
 
     @Test

@@ -1,0 +1,27 @@
+package dev.paysaga.stack.chaos.faults;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The periods whose records a fault may have deleted from {@code order.requests} before order-service read them. Thread-safe. */
+public final class RequestGaps {
+
+    private record Period(Instant from, Instant until) {}
+
+    private final List<Period> periods = new CopyOnWriteArrayList<>();
+
+    void add(Instant from, Instant until) {
+        periods.add(new Period(from, until));
+    }
+
+    public int count() {
+        return periods.size();
+    }
+
+    /** @param acknowledged when the broker acknowledged a request */
+    public boolean cover(Instant acknowledged) {
+        return periods.stream()
+                .anyMatch(period -> !acknowledged.isBefore(period.from()) && !acknowledged.isAfter(period.until()));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.paysaga.stack.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.ParameterException;
+
+final class ChaosCommandTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --rate 20                                  | ''
+            --faults Topic Recreated, killed --pooler  | ' --faults killed,topic-recreated --pooler'
+            --faults slow --faults paused              | ' --faults paused,slow'
+            --faults registry-emptied --standbys SYNC  | ' --faults registry-emptied --standbys sync'
+            --against compose --faults records-expired | ' --faults records-expired --against compose'
+            """)
+    void the_printed_command_repeats_the_run(String typed, String end) {
+        String printed = parse(typed).arguments(7);
+
+        assertThat(printed).isEqualTo("chaos --minutes 3 --rate 20 --seed 7 --every 10 --provider-faults 0.1" + end);
+        assertThat(parse(printed.substring("chaos ".length())).arguments(7)).isEqualTo(printed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --faults flooded                                                 | Valid names: killed, paused
+            --faults killed,kafka-emptied,registry-emptied --against compose | --faults registry-emptied,kafka-emptied needs the embedded stack
+            --faults not-replicated                                          | --faults not-replicated needs --standbys
+            --faults records-expired --standbys async                        | --faults records-expired cannot run with --standbys
+            """)
+    void a_kind_that_cannot_run_is_a_usage_error(String typed, String message) {
+        assertThatThrownBy(() -> parse(typed).arguments(7))
+                .isInstanceOf(ParameterException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void the_help_lists_the_kinds_and_warns_of_the_permanent_ones() {
+        String help = new CommandLine(new ChaosCommand()).getUsageMessage(Ansi.OFF);
+
+        assertThat(help).containsIgnoringWhitespaces("killed, paused", "kafka-emptied", "change the stack permanently");
+    }
+
+    private static ChaosCommand parse(String arguments) {
+        var command = new ChaosCommand();
+        new CommandLine(command).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments.split(" ", -1));
+        return command;
+    }
+}
