@@ -19,10 +19,12 @@ alter table lane_positions
 
 update lane_positions set read_up_to = updated_at;
 
--- The topics that have all relayed rows of the outbox. A topic with another id gets them again.
+-- What Kafka should have of the service's topics. One that has another id, or lacks these records, gets the outbox again.
 create table outbox_topics (
-    topic    text primary key,
-    topic_id text not null
+    topic     text        primary key,
+    topic_id  text        not null,
+    kept_from bigint[]    not null, -- by partition, the first offset that is too young to expire
+    noted_at  timestamptz not null default now()
 );
 
 -- When the service ran and its outbox was relayed. Only this time counts towards the retention of outbox and inbox.

@@ -41,13 +41,6 @@ public final class TopicStates implements AutoCloseable {
         this.admins = new AdminClients(all);
     }
 
-    /** The ids of those of these topics that exist. */
-    public Map<String, String> ids(Collection<String> topics) {
-        return describe(topics).entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, topic -> topic.getValue().topicId().toString()));
-    }
-
     /** Those of these topics that exist. */
     public Map<String, TopicState> read(Collection<String> topics) {
         Map<String, TopicDescription> described = describe(topics);

@@ -7,6 +7,7 @@ import dev.paysaga.saga.internal.Resend;
 import dev.paysaga.saga.internal.RunningTime;
 import dev.paysaga.saga.internal.TopicState;
 import dev.paysaga.saga.internal.TopicStates;
+import dev.paysaga.saga.relay.OutboxTopics.Expected;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,8 +29,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Finds the service's topics that have lost events: those with a new topic id, and those that a consumer asks for. The relay then
- * publishes all their retained rows again.
+ * Finds the service's topics that have lost events: those with a new topic id, those whose young records were deleted, and those that a
+ * consumer asks for. The relay then publishes all their retained rows again.
  *
  * <p>The new id is stored, and a request is answered, only after Kafka has acknowledged all rows. So the next leader repeats a resend
  * that was interrupted.
@@ -49,8 +51,11 @@ final class LostTopics implements Resends, AutoCloseable {
             where inhparent = 'outbox'::regclass and starts_with(relname, 'outbox_day_')
             """;
 
-    private static final String STORE_ID =
-            "insert into outbox_topics values (?, ?) on conflict (topic) do update set topic_id = excluded.topic_id";
+    /** Older records may expire by their topic's retention. They are sent again only if a consumer asks. */
+    private static final Duration YOUNG = Duration.ofHours(12);
+
+    /** For one topic and day. A topic whose retention is too short would otherwise be sent again without end. */
+    private static final int UNASKED_RESENDS = 3;
 
     private final String source;
     private final Set<String> topics;
@@ -58,6 +63,7 @@ final class LostTopics implements Resends, AutoCloseable {
     private final TopicStates states;
     private final RepairTopic repairs;
     private final JdbcOperations jdbc;
+    private final OutboxTopics table;
 
     /** Topics that wait for a resend, or are being sent. */
     private final Set<String> wanted = new HashSet<>();
@@ -67,6 +73,8 @@ final class LostTopics implements Resends, AutoCloseable {
 
     private final Set<UUID> seenRequests = new HashSet<>();
     private final Map<String, Resend> latest = new HashMap<>();
+    private final Map<String, Integer> unaskedToday = new HashMap<>();
+    private long dayBegan = System.nanoTime();
 
     private volatile boolean due;
     private volatile long nextCheck = System.nanoTime();
@@ -89,6 +97,7 @@ final class LostTopics implements Resends, AutoCloseable {
         this.states = states;
         this.repairs = repairs;
         this.jdbc = jdbc;
+        this.table = new OutboxTopics(jdbc);
     }
 
     /** To be called every second, by one thread. */
@@ -98,7 +107,8 @@ final class LostTopics implements Resends, AutoCloseable {
         } else if (!topics.isEmpty() && System.nanoTime() - nextCheck >= 0) {
             nextCheck = System.nanoTime() + IDLE_INTERVAL.toNanos();
             try {
-                ConnectionPool.COMPENSATION.run(() -> compareIds(states.ids(topics)));
+                Map<String, TopicState> present = states.read(topics);
+                ConnectionPool.COMPENSATION.run(() -> compare(present));
                 respond();
             } catch (KafkaException | DataAccessException e) {
                 LOG.debug("Could not check whether topics have lost events; this is retried", e);
@@ -111,18 +121,41 @@ final class LostTopics implements Resends, AutoCloseable {
         due = false;
     }
 
-    private synchronized void compareIds(Map<String, String> ids) {
-        var stored = new HashMap<String, String>();
-        jdbc.query("select topic, topic_id from outbox_topics", row -> {
-            stored.put(row.getString(1), row.getString(2));
-        });
-        ids.forEach((topic, id) -> {
-            if (!stored.containsKey(topic)) {
-                jdbc.update(STORE_ID, topic, id);
-            } else if (!id.equals(stored.get(topic))) {
+    private synchronized void compare(Map<String, TopicState> present) {
+        Map<String, Expected> stored = table.read();
+        present.forEach((topic, state) -> {
+            if (wanted.contains(topic) || !state.hasAllOffsets()) {
+                return;
+            }
+            Expected expected = stored.get(topic);
+            if (expected == null) {
+                noteYoungRecords(topic, state);
+            } else if (!expected.topicId().equals(state.id())) {
                 want(topic, "it was deleted and created again");
+            } else if (expected.lacksRecords(state) && mayResendUnasked(topic)) {
+                want(topic, "Kafka has deleted them; its retention must be longer than the outbox's");
+            } else if (expected.outdated() || expected.lacksRecords(state)) {
+                noteYoungRecords(topic, state);
             }
         });
+    }
+
+    private void noteYoungRecords(String topic, TopicState state) {
+        List<TopicPartition> partitions = state.ends().keySet().stream()
+                .map(number -> new TopicPartition(topic, number))
+                .toList();
+        var keptFrom = new HashMap<Integer, Long>();
+        states.offsetsAt(partitions, Instant.now().minus(YOUNG))
+                .forEach((partition, offset) -> keptFrom.put(partition.partition(), offset));
+        table.note(topic, state, keptFrom);
+    }
+
+    private boolean mayResendUnasked(String topic) {
+        if (System.nanoTime() - dayBegan > Duration.ofDays(1).toNanos()) {
+            dayBegan = System.nanoTime();
+            unaskedToday.clear();
+        }
+        return unaskedToday.merge(topic, 1, Integer::sum) <= UNASKED_RESENDS;
     }
 
     private void respond() {
@@ -152,7 +185,7 @@ final class LostTopics implements Resends, AutoCloseable {
             if (denied == null) {
                 LOG.warn(
                         "This service may not use the topic {}. Grant it CREATE, WRITE and READ there:"
-                                + " until then, events that Kafka loses are reported instead of repaired",
+                                + " until then, no consumer can ask it for events that Kafka has lost",
                         repairs.name());
             }
             deniedAt = System.nanoTime();
@@ -223,7 +256,7 @@ final class LostTopics implements Resends, AutoCloseable {
     @Override
     public synchronized void done(Plan plan, Map<String, Instant> oldest) {
         plan.topics().forEach((topic, before) -> {
-            ConnectionPool.COMPENSATION.run(() -> jdbc.update(STORE_ID, topic, before.id()));
+            ConnectionPool.COMPENSATION.run(() -> table.note(topic, before, before.ends()));
             if (!outdated.contains(topic)) {
                 latest.put(
                         topic, new Resend(source, before.id(), before.ends(), plan.completeSince(), oldest.get(topic)));

@@ -60,6 +60,10 @@ final class LostEventsIT {
             if (recreated) {
                 damage.recreate(BUMPS, 2);
             } else {
+                // As if they were old, so that only the consumer's request has them sent again.
+                await(
+                        "the noted topic",
+                        () -> publisher.jdbc.update("update outbox_topics set kept_from = '{9, 9}'") == 1);
                 damage.deleteRecords(BUMPS);
             }
             relay(publisher, "later");
@@ -68,6 +72,18 @@ final class LostEventsIT {
                 awaitNotes(consumer, "read", "lost", "later");
                 assertThat(workOrders(consumer)).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void a_publisher_sends_young_records_again_although_no_consumer_asks() throws Exception {
+        try (var publisher = publisher()) {
+            relay(publisher, "first", "second");
+            await("the noted topic", () -> publisher.count("outbox_topics") == 1);
+
+            damage.deleteRecords(BUMPS);
+
+            await("the copies", () -> broker.read(List.of(BUMPS)).size() == 2);
         }
     }
 
