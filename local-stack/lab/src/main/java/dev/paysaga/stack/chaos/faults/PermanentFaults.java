@@ -110,7 +110,7 @@ final class PermanentFaults {
     void emptyKafka() {
         Instant from = awaitRequestsHandled();
         empty("kafka");
-        gaps.add(from, Instant.now());
+        gaps.addWithCommands(from, Instant.now());
     }
 
     /** Kills the server, deletes its files, and starts it again. */

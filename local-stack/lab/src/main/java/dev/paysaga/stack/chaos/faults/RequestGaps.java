@@ -3,6 +3,7 @@ package dev.paysaga.stack.chaos.faults;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The periods whose records a fault may have deleted from {@code order.requests} before order-service read them. Thread-safe. */
 public final class RequestGaps {
@@ -10,9 +11,20 @@ public final class RequestGaps {
     private record Period(Instant from, Instant until) {}
 
     private final List<Period> periods = new CopyOnWriteArrayList<>();
+    private final AtomicInteger withCommands = new AtomicInteger();
 
     void add(Instant from, Instant until) {
         periods.add(new Period(from, until));
+    }
+
+    /** For a fault that has also deleted {@code ops.commands}. */
+    void addWithCommands(Instant from, Instant until) {
+        add(from, until);
+        withCommands.incrementAndGet();
+    }
+
+    public int withCommands() {
+        return withCommands.get();
     }
 
     public int count() {

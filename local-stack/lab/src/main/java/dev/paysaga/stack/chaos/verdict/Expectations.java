@@ -15,8 +15,10 @@ import java.util.Set;
  * @param orders the run's orders by id
  * @param failedOver the services whose database has failed over
  * @param requestGaps how many faults have deleted records of {@code order.requests}
+ * @param commandGaps how many have deleted {@code ops.commands}, which has no outbox either
  */
-record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedLosses losses, int requestGaps) {
+record Expectations(
+        Map<String, Terms> orders, Set<String> failedOver, RecordedLosses losses, int requestGaps, int commandGaps) {
 
     /** The differences that a recorded loss explains, and that the console has reported to the operators. */
     List<Difference> tolerated(List<Difference> books, OpenWorkOrders open) {
@@ -49,7 +51,11 @@ record Expectations(Map<String, Terms> orders, Set<String> failedOver, RecordedL
                 order != null && (order.byCard() || workOrder.refundNo().equals(ClientLoad.LATE));
             case "REFUND_OWED", "CHARGED_BACK", "REPAID_TWICE" -> order != null && order.byCard();
             case "REQUESTS_LOST" -> failedOver.contains(workOrder.service());
-            case "EVENTS_LOST" -> workOrder.reportsRequestGap() && open.requestGaps() <= requestGaps;
+            case "EVENTS_LOST" ->
+                workOrder.reportsGap("order", Topics.ORDER_REQUESTS)
+                        ? open.requestGaps() <= requestGaps
+                        : workOrder.reportsGap(workOrder.service(), Topics.OPS_COMMANDS)
+                                && open.gaps(workOrder.service(), Topics.OPS_COMMANDS) <= commandGaps;
             case "MISSING_AFTER_RECOVERY" ->
                 order != null
                         && (workOrder.service().equals("account")

@@ -27,9 +27,8 @@ public record OpenWorkOrders(List<WorkOrder> all) {
             String detail,
             String merchant) {
 
-        /** Whether order-service has opened it for a gap in {@code order.requests}. */
-        boolean reportsRequestGap() {
-            return kind.equals("EVENTS_LOST") && service.equals("order") && detail.contains(Topics.ORDER_REQUESTS);
+        boolean reportsGap(String consumer, String topic) {
+            return kind.equals("EVENTS_LOST") && service.equals(consumer) && detail.contains(topic);
         }
 
         /** Whether the console has opened it for this difference. */
@@ -78,7 +77,13 @@ public record OpenWorkOrders(List<WorkOrder> all) {
     }
 
     long requestGaps() {
-        return all.stream().filter(WorkOrder::reportsRequestGap).count();
+        return gaps("order", Topics.ORDER_REQUESTS);
+    }
+
+    long gaps(String consumer, String topic) {
+        return all.stream()
+                .filter(workOrder -> workOrder.reportsGap(consumer, topic))
+                .count();
     }
 
     boolean report(Difference difference) {

@@ -107,7 +107,7 @@ public final class RunAudit {
      * @param counts receives the totals for the report
      */
     public Outcome workOrders(List<Difference> books, Map<String, Long> counts) throws SQLException {
-        var expectations = new Expectations(orders, failedOver(), losses, gaps.count());
+        var expectations = new Expectations(orders, failedOver(), losses, gaps.count(), gaps.withCommands());
         OpenWorkOrders open = open();
         for (int i = 0; i < RECONCILIATIONS && consoleLags(expectations, books, open); i++) {
             services.post(Databases.CONSOLE, "/v1/reconciliations", "{}", token);

@@ -33,6 +33,7 @@ final class ExpectationsTest {
                             new Promise.Deposit(Instant.EPOCH, "m", "ada", "d-1", 100),
                             new Promise.Deposit(Instant.EPOCH, "m", "ada", "d-2", 200)),
                     List.of(new Promise.Receipt(Instant.EPOCH, "m", "tea", "r-1", 2))),
+            0,
             0);
 
     @ParameterizedTest(name = "{0} of {1} by {2}, with a work order about {3}: tolerated is {4}")
@@ -98,13 +99,23 @@ final class ExpectationsTest {
             """)
     void lost_events_are_reported_exactly_when_order_requests_were_deleted(
             int gaps, int workOrders, String service, String topic, int unexpected, int missing) {
-        var afterGaps = new Expectations(Map.of(), Set.of(), RecordedLosses.NONE, gaps);
+        var afterGaps = new Expectations(Map.of(), Set.of(), RecordedLosses.NONE, gaps, 0);
         var open = new OpenWorkOrders(Collections.nCopies(
                 workOrders,
                 new WorkOrder("id", service, "EVENTS_LOST", "", "", "Records of " + topic + " are lost", "")));
 
         assertThat(afterGaps.unexpected(List.of(), open)).hasSize(unexpected);
         assertThat(afterGaps.missing(open)).hasSize(missing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, 1", "1, 1, 0", "1, 2, 2"})
+    void a_service_may_report_lost_commands_once_for_each_emptied_broker(int emptied, int workOrders, int unexpected) {
+        var afterGaps = new Expectations(Map.of(), Set.of(), RecordedLosses.NONE, 1, emptied);
+        var open = new OpenWorkOrders(Collections.nCopies(
+                workOrders, new WorkOrder("id", "account", "EVENTS_LOST", "", "", "ops.commands", "")));
+
+        assertThat(afterGaps.unexpected(List.of(), open)).hasSize(unexpected);
     }
 
     @Test
