@@ -1,5 +1,6 @@
 package dev.paysaga.wire;
 
+import java.util.concurrent.atomic.AtomicLong;
 import dev.paysaga.wire.SchemaIdStore.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +31,11 @@ final class IdGuard {
     private final Refill refill;
     private final OwnIds own;
     private final ReentrantLock comparing = new ReentrantLock();
+
+    /** The numbers of the latest comparisons that began and that finished. */
+    private final AtomicLong begun = new AtomicLong();
+
+    private long finished;
 
     /** What this process publishes with: the texts before their registration, the ids after it. */
     private final Set<String> publishedTexts = ConcurrentHashMap.newKeySet();
@@ -134,9 +140,16 @@ final class IdGuard {
 
     /** Compares all ids, and restores the missing ones. */
     void compareAll() {
+        long begunBefore = begun.get();
         lock();
         try {
+            // Requests that reach a starting service all come here. They share the next comparison, instead of making one each.
+            if (finished > begunBefore) {
+                return;
+            }
+            long number = begun.incrementAndGet();
             String found = compareAndRefill();
+            finished = number;
             if (found != null && !found.equals(fault)) {
                 log.error("This replica is not ready and publishes no events: {}", found);
             } else if (found == null && fault != null) {
