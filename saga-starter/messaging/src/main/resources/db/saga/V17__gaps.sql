@@ -29,11 +29,13 @@ create table outbox_topics (
 
 -- When the service ran and its outbox was relayed. Only this time counts towards the retention of outbox and inbox.
 create table relay_periods (
-    began_at timestamptz primary key,
-    ended_at timestamptz not null
+    began_at       timestamptz primary key,
+    ended_at       timestamptz not null,
+    relayed_before timestamptz, -- noted after the period: outbox rows from before this time ...
+    relayed_at     timestamptz  -- ... were in Kafka at this one
 );
 
-insert into relay_periods
+insert into relay_periods (began_at, ended_at)
 select 'epoch', least(greatest(updated_at, (select since from recovery_fence)),
                       (select min(created_at) from outbox where tx >= watermark))
 from relay_state;

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.internal;
 
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,24 +38,47 @@ public record RunningTime(List<Period> periods, Instant now) {
                   and ended_at > now() - make_interval(secs => ?) and exists (select from current)
                 returning 1
             )
-            insert into relay_periods select now(), now() from current where not exists (select from extended)
+            insert into relay_periods (began_at, ended_at) select now(), now() from current where not exists (select from extended)
             on conflict do nothing
             """;
 
-    /** The relay was current at both ends, and at least once an hour between them. */
-    public record Period(Instant began, Instant ended) {}
+    /** After a stop, the state of the relay still shows how far it had come in its last minutes. */
+    private static final String CLOSE = """
+            update relay_periods
+            set relayed_at = updated_at,
+                relayed_before = least(now() - make_interval(secs => ?), (select min(created_at) from outbox where tx >= watermark))
+            from relay_state
+            where began_at = (select max(began_at) from relay_periods)
+              and ended_at <= now() - make_interval(secs => ?) and relayed_at is null
+            """;
 
-    /** Records that the service runs, unless its relay is behind. To be called several times an hour. */
+    /**
+     * The relay was current at both ends, and at least once an hour between them.
+     *
+     * @param relayed null unless a stop has followed
+     */
+    public record Period(
+            Instant began, Instant ended, @Nullable Relayed relayed) {}
+
+    /** Kafka had all rows that were created before the first time at the second. */
+    public record Relayed(Instant before, Instant at) {}
+
+    /** Records that the service runs, unless its relay is behind. To be called before the relay starts, and several times an hour. */
     public static RunningTime record(JdbcOperations jdbc) {
+        jdbc.update(CLOSE, (double) LONGEST_TRANSACTION.toSeconds(), (double) TOLERATED.toSeconds());
         jdbc.update(RECORD, (double) RELAYED_WITHIN.toSeconds(), (double) TOLERATED.toSeconds());
         return read(jdbc);
     }
 
     public static RunningTime read(JdbcOperations jdbc) {
         List<Period> periods = jdbc.query(
-                "select began_at, ended_at from relay_periods order by began_at",
+                "select began_at, ended_at, relayed_before, relayed_at from relay_periods order by began_at",
                 (row, number) -> new Period(
-                        row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant()));
+                        row.getTimestamp(1).toInstant(),
+                        row.getTimestamp(2).toInstant(),
+                        row.getTimestamp(4) instanceof Timestamp at
+                                ? new Relayed(row.getTimestamp(3).toInstant(), at.toInstant())
+                                : null));
         Instant now = jdbc.queryForObject(
                 "select now()", (row, number) -> row.getTimestamp(1).toInstant());
         return new RunningTime(periods, Objects.requireNonNull(now));
@@ -85,6 +109,9 @@ public record RunningTime(List<Period> periods, Instant now) {
                         ? period.began()
                         : Collections.min(List.of(due.plus(TOLERATED), period.ended()));
             }
+            if (period.relayed() instanceof Relayed relayed && created.isBefore(relayed.before())) {
+                return relayed.at();
+            }
         }
         return null;
     }
@@ -95,7 +122,7 @@ public record RunningTime(List<Period> periods, Instant now) {
             Instant stopped = periods.get(i).ended();
             Instant resumed = i + 1 < periods.size() ? periods.get(i + 1).began() : now;
             if (resumed.isAfter(stopped.plus(TOLERATED))) {
-                stops.add(new Period(stopped, resumed));
+                stops.add(new Period(stopped, resumed, null));
             }
         }
         return stops;

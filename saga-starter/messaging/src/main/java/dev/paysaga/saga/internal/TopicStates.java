@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
@@ -76,15 +77,13 @@ public final class TopicStates implements AutoCloseable {
         return false;
     }
 
-    /** The first offset from this time on, for the partitions that have such a record. */
-    public Map<TopicPartition, Long> offsetsAt(Collection<TopicPartition> partitions, Instant time) {
-        var offsets = new HashMap<TopicPartition, Long>();
-        await(admins.shared()
-                        .listOffsets(specs(partitions, OffsetSpec.forTimestamp(Math.max(0, time.toEpochMilli()))))
-                        .all())
-                .forEach((partition, found) -> offsets.put(partition, found.offset()));
-        offsets.values().removeIf(offset -> offset < 0);
-        return offsets;
+    /** The first record from this time on, for the partitions that have one. */
+    public Map<TopicPartition, ListOffsetsResultInfo> firstSince(Collection<TopicPartition> partitions, Instant time) {
+        var firsts = new HashMap<>(await(admins.shared()
+                .listOffsets(specs(partitions, OffsetSpec.forTimestamp(Math.max(0, time.toEpochMilli()))))
+                .all()));
+        firsts.values().removeIf(first -> first.offset() < 0);
+        return firsts;
     }
 
     /** The committed offsets of a consumer group. */

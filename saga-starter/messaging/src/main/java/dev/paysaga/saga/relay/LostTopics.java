@@ -54,7 +54,7 @@ final class LostTopics implements Resends, AutoCloseable {
     /** Older records may expire by their topic's retention. They are sent again only if a consumer asks. */
     private static final Duration YOUNG = Duration.ofHours(12);
 
-    /** For one topic and day. A topic whose retention is too short would otherwise be sent again without end. */
+    /** For one topic, day and process. A topic whose retention is too short would otherwise be sent again without end. */
     private static final int UNASKED_RESENDS = 3;
 
     private final String source;
@@ -73,6 +73,7 @@ final class LostTopics implements Resends, AutoCloseable {
 
     private final Set<UUID> seenRequests = new HashSet<>();
     private final Map<String, Resend> latest = new HashMap<>();
+    private final Set<String> unasked = new HashSet<>();
     private final Map<String, Integer> unaskedToday = new HashMap<>();
     private long dayBegan = System.nanoTime();
 
@@ -133,6 +134,7 @@ final class LostTopics implements Resends, AutoCloseable {
             } else if (!expected.topicId().equals(state.id())) {
                 want(topic, "it was deleted and created again");
             } else if (expected.lacksRecords(state) && mayResendUnasked(topic)) {
+                unasked.add(topic);
                 want(topic, "Kafka has deleted them; its retention must be longer than the outbox's");
             } else if (expected.outdated() || expected.lacksRecords(state)) {
                 noteYoungRecords(topic, state);
@@ -145,8 +147,8 @@ final class LostTopics implements Resends, AutoCloseable {
                 .map(number -> new TopicPartition(topic, number))
                 .toList();
         var keptFrom = new HashMap<Integer, Long>();
-        states.offsetsAt(partitions, Instant.now().minus(YOUNG))
-                .forEach((partition, offset) -> keptFrom.put(partition.partition(), offset));
+        states.firstSince(partitions, Instant.now().minus(YOUNG))
+                .forEach((partition, first) -> keptFrom.put(partition.partition(), first.offset()));
         table.note(topic, state, keptFrom);
     }
 
@@ -155,7 +157,7 @@ final class LostTopics implements Resends, AutoCloseable {
             dayBegan = System.nanoTime();
             unaskedToday.clear();
         }
-        return unaskedToday.merge(topic, 1, Integer::sum) <= UNASKED_RESENDS;
+        return unaskedToday.getOrDefault(topic, 0) < UNASKED_RESENDS;
     }
 
     private void respond() {
@@ -257,6 +259,9 @@ final class LostTopics implements Resends, AutoCloseable {
     public synchronized void done(Plan plan, Map<String, Instant> oldest) {
         plan.topics().forEach((topic, before) -> {
             ConnectionPool.COMPENSATION.run(() -> table.note(topic, before, before.ends()));
+            if (unasked.remove(topic)) {
+                unaskedToday.merge(topic, 1, Integer::sum);
+            }
             if (!outdated.contains(topic)) {
                 latest.put(
                         topic, new Resend(source, before.id(), before.ends(), plan.completeSince(), oldest.get(topic)));

@@ -203,13 +203,18 @@ public final class OutboxRelay implements SmartLifecycle {
         Duration backOff = FIRST_BACK_OFF;
         while (!stopped()) {
             long began = System.nanoTime();
-            // A follower has a producer, too, so that it can send at once when it takes over.
-            try (Connection connection = inOutboxSchema().connectWithTimeout("relay leader");
-                    var publisher =
-                            new Publisher(kafka, cloudEvents, topics, traces, metrics.published(), metrics.refused())) {
+            try (Connection connection = inOutboxSchema().connectWithTimeout("relay leader")) {
                 Publication publication = Publication.find(connection);
-                if (awaitLeadership(connection, publication)) {
-                    lead(connection, publication, publisher);
+                // A term that ends for a resend is followed by the next under the same lock: no other replica knows
+                // that it is due.
+                while (!stopped()) {
+                    // A follower has a producer, too, so that it can send at once when it takes over.
+                    try (var publisher =
+                            new Publisher(kafka, cloudEvents, topics, traces, metrics.published(), metrics.refused())) {
+                        if (awaitLeadership(connection, publication)) {
+                            lead(connection, publication, publisher);
+                        }
+                    }
                 }
             } catch (Exception | Error e) {
                 // Errors, too: without this thread the service would never relay again, even if the cause is temporary.
@@ -329,6 +334,9 @@ public final class OutboxRelay implements SmartLifecycle {
                 failedAsLeader = false;
                 problem = null;
                 if (resends.isDue()) {
+                    try (Statement sql = connection.createStatement()) {
+                        sql.execute("reset idle_session_timeout");
+                    }
                     return;
                 }
             }

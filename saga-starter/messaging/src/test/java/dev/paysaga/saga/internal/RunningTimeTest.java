@@ -3,10 +3,13 @@ package dev.paysaga.saga.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.saga.internal.RunningTime.Period;
+import dev.paysaga.saga.internal.RunningTime.Relayed;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,12 +43,21 @@ final class RunningTimeTest {
         assertThat(running(periods).sentBy(at(created))).isEqualTo(sentBy == null ? null : at(sentBy));
     }
 
+    @Test
+    void the_last_rows_before_a_stop_were_sent_when_the_relay_last_recorded_its_progress() {
+        var stopped = new Period(at(0), at(5_000), new Relayed(at(5_004), at(5_005)));
+        var time = new RunningTime(List.of(stopped, new Period(at(9_000), at(10_000), null)), at(10_000));
+
+        assertThat(time.sentBy(at(5_003))).isEqualTo(at(5_005));
+        assertThat(time.sentBy(at(5_004))).isEqualTo(at(9_000));
+    }
+
     private static RunningTime running(@Nullable String periods) {
         return new RunningTime(
                 Stream.ofNullable(periods)
                         .flatMap(all -> Stream.of(all.split(" ", -1)))
                         .map(period -> period.split("-", -1))
-                        .map(ends -> new Period(at(Long.parseLong(ends[0])), at(Long.parseLong(ends[1]))))
+                        .map(ends -> new Period(at(Long.parseLong(ends[0])), at(Long.parseLong(ends[1])), null))
                         .toList(),
                 at(10_000));
     }

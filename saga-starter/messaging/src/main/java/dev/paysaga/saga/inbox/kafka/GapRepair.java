@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,8 @@ final class GapRepair {
 
     /** By {@link System#nanoTime}. A stop of this replica or an outage of Kafka starts the wait again. */
     private final Map<UUID, Long> waitingSince = new HashMap<>();
+
+    private boolean requestsFail;
 
     /**
      * What the repairs of all groups share.
@@ -88,13 +91,23 @@ final class GapRepair {
         if (undecided.isEmpty()) {
             return;
         }
-        try {
-            List<Message> messages = askFor(undecided);
-            undecided.forEach(gap -> advance(gap, messages));
-        } catch (RuntimeException e) {
-            waitingSince.clear();
-            throw e;
+        List<Message> messages = askFor(undecided);
+        RuntimeException failure = null;
+        for (Gap gap : undecided) {
+            try {
+                advance(gap, messages);
+            } catch (RuntimeException e) {
+                failure = e;
+            }
         }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** To be called while Kafka or the database is unavailable: no publisher could respond in that time. */
+    void restartTimeouts() {
+        waitingSince.clear();
     }
 
     /** Sends the requests that the repair topic lacks. Returns its messages; null if this service may not use it. */
@@ -113,9 +126,20 @@ final class GapRepair {
                                     gap.cause() == Cause.TRUNCATED,
                                     null))
                             .toList());
+            requestsFail = false;
             return messages;
         } catch (AuthorizationException e) {
             return null;
+        } catch (KafkaException e) {
+            // The group's own topics work, so its partitions must not wait for this one without a limit.
+            if (!requestsFail) {
+                log.warn(
+                        "Could not use the topic {}; this is retried: {}",
+                        means.repairs().name(),
+                        e.toString());
+            }
+            requestsFail = true;
+            return List.of();
         }
     }
 

@@ -41,7 +41,7 @@ final class GapTable {
     UUID open(String topic, Cause cause, Instant since) {
         List<UUID> widened = jdbc.query(
                 """
-                update lane_gaps set since = least(since, ?), request = ?, cause = coalesce(?, cause)
+                update lane_gaps set since = least(since, ?), found_at = now(), request = ?, cause = coalesce(?, cause)
                 where lane = ? and topic = ? and state = ? returning id
                 """,
                 (row, number) -> row.getObject(1, UUID.class),

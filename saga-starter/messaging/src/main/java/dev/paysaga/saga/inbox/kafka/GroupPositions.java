@@ -13,11 +13,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,14 +120,19 @@ final class GroupPositions {
         return changed ? inspect() : before;
     }
 
-    /** Opens a gap in partitions whose records were replaced by others, which their offsets alone may not show. */
-    synchronized void diverged(Collection<TopicPartition> partitions) {
+    /**
+     * Opens a gap in partitions whose records were replaced by others, which their offsets alone may not show.
+     *
+     * @param generations of their positions when that was noticed; a position with another one has been dealt with
+     */
+    synchronized void diverged(Map<TopicPartition, Long> generations) {
         Map<TopicPartition, Position> before = inspect();
         states.read(topics).forEach((topic, state) -> {
             Map<Integer, Position> positions = of(topic, before);
-            Set<Integer> affected = partitions.stream()
+            Set<Integer> affected = generations.keySet().stream()
                     .filter(partition -> partition.topic().equals(topic))
-                    .filter(partition -> before.get(partition) instanceof Position position && !position.held())
+                    .filter(partition -> before.get(partition) instanceof Position position
+                            && Objects.equals(generations.get(partition), position.generation()))
                     .map(TopicPartition::partition)
                     .collect(Collectors.toSet());
             if (!affected.isEmpty()) {
@@ -158,19 +165,14 @@ final class GroupPositions {
      */
     private void complete(String topic, List<Integer> missing, Map<Integer, Position> positions, TopicState state) {
         int highest = positions.keySet().stream().max(Integer::compare).orElse(Integer.MAX_VALUE);
-        Map<TopicPartition, Long> committed = missing.isEmpty() ? Map.of() : states.committed(group);
+        Map<Integer, Start> starts = starts(
+                topic, missing.stream().filter(number -> number <= highest).toList(), state);
         transaction.executeWithoutResult(status -> {
             changes.lock(topic);
             changes.adopt(topic, state.id());
             for (int number : missing) {
-                var partition = new TopicPartition(topic, number);
-                if (number > highest) {
-                    changes.add(partition, state.id(), 0, readUpTo(positions.values()));
-                } else if (committed.get(partition) instanceof Long next) {
-                    changes.add(partition, state.id(), next, null);
-                } else {
-                    changes.add(partition, state.id(), state.firsts().getOrDefault(number, 0L), Instant.now());
-                }
+                Start start = starts.getOrDefault(number, new Start(0, readUpTo(positions.values())));
+                changes.add(new TopicPartition(topic, number), state.id(), start.next(), start.readUpTo());
             }
             if (!missing.isEmpty() && missing.getLast() > highest) {
                 // Keys have moved between partitions, so only their times give the order of unread events.
@@ -178,6 +180,36 @@ final class GroupPositions {
                 log.info("Topic {} has {} partitions now; {} reads the new ones too", topic, state.partitions(), group);
             }
         });
+    }
+
+    private record Start(long next, Instant readUpTo) {}
+
+    /** At the group's offset, or else at the first record. With records to read, the group is known to be only as far as the oldest. */
+    private Map<Integer, Start> starts(String topic, List<Integer> numbers, TopicState state) {
+        if (numbers.isEmpty()) {
+            return Map.of();
+        }
+        Map<TopicPartition, Long> committed = states.committed(group);
+        var oldest = states.firstSince(
+                numbers.stream()
+                        .filter(number -> state.ends().getOrDefault(number, 0L) > 0)
+                        .map(number -> new TopicPartition(topic, number))
+                        .toList(),
+                Instant.EPOCH);
+        var starts = new HashMap<Integer, Start>();
+        for (int number : numbers) {
+            var partition = new TopicPartition(topic, number);
+            long first = state.firsts().getOrDefault(number, 0L);
+            long next = committed.getOrDefault(partition, first);
+            Instant readUpTo = Instant.EPOCH;
+            if (next >= state.ends().getOrDefault(number, 0L)) {
+                readUpTo = Instant.now();
+            } else if (next >= first && oldest.get(partition) instanceof ListOffsetsResultInfo record) {
+                readUpTo = Instant.ofEpochMilli(record.timestamp());
+            }
+            starts.put(number, new Start(next, readUpTo));
+        }
+        return starts;
     }
 
     private void open(String topic, Finding finding, Map<Integer, Position> positions, TopicState state) {
@@ -190,8 +222,11 @@ final class GroupPositions {
                 .sorted()
                 .map(number -> new TopicPartition(topic, number))
                 .toList();
-        Map<TopicPartition, Long> rereadFrom =
-                cause == Cause.TRUNCATED ? states.offsetsAt(partitions, since.minus(CLOCK_DIFFERENCE)) : Map.of();
+        var rereadFrom = new HashMap<TopicPartition, Long>();
+        if (cause == Cause.TRUNCATED) {
+            states.firstSince(partitions, since.minus(CLOCK_DIFFERENCE))
+                    .forEach((partition, first) -> rereadFrom.put(partition, first.offset()));
+        }
 
         transaction.executeWithoutResult(status -> {
             if (cause != Cause.DELETED) {

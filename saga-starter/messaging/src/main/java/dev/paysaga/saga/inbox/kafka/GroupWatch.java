@@ -78,6 +78,13 @@ final class GroupWatch {
 
     /** To be called by one thread. */
     void inspectAndRepair() {
-        repair.advance(inspect());
+        List<Gap> recent;
+        try {
+            recent = inspect();
+        } catch (RuntimeException e) {
+            repair.restartTimeouts();
+            throw e;
+        }
+        repair.advance(recent);
     }
 }

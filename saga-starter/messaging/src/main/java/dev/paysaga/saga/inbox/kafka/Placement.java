@@ -41,7 +41,7 @@ final class Placement {
 
     private final Map<TopicPartition, Failure> waiting = new ConcurrentHashMap<>();
     private final Set<TopicPartition> newlyAssigned = ConcurrentHashMap.newKeySet();
-    private final Set<TopicPartition> diverged = ConcurrentHashMap.newKeySet();
+    private final Map<TopicPartition, Long> diverged = new ConcurrentHashMap<>();
 
     Placement(GroupPositions positions) {
         this.positions = positions;
@@ -82,7 +82,7 @@ final class Placement {
     /** Pauses partitions whose offsets the broker has refused. They are placed again a moment later. */
     void refused(Consumer<?, ?> consumer, InvalidOffsetException refusal) {
         if (refusal instanceof LogTruncationException) {
-            diverged.addAll(refusal.partitions());
+            refusal.partitions().forEach(partition -> diverged.putIfAbsent(partition, generation(partition)));
         }
         Set<TopicPartition> assigned = refusal.partitions().stream()
                 .filter(consumer.assignment()::contains)
@@ -154,8 +154,7 @@ final class Placement {
     /** Kafka deletes a group's offsets with their topic. So only while it has them, the topic needs no inspection first. */
     private Map<TopicPartition, Position> stored(
             Collection<TopicPartition> partitions, Map<TopicPartition, Long> ofGroup) {
-        List<TopicPartition> replaced =
-                partitions.stream().filter(diverged::contains).toList();
+        var replaced = new HashMap<>(diverged);
         if (!replaced.isEmpty()) {
             positions.diverged(replaced);
             replaced.forEach(diverged::remove);

@@ -54,7 +54,7 @@ final class PositionChanges {
     }
 
     /** Does nothing if the partition has a position. */
-    void add(TopicPartition partition, String topicId, long next, @Nullable Instant readUpTo) {
+    void add(TopicPartition partition, String topicId, long next, Instant readUpTo) {
         jdbc.update(
                 """
                 insert into lane_positions (lane, topic, partition, topic_id, next_offset, read_up_to, generation)
@@ -65,7 +65,7 @@ final class PositionChanges {
                 partition.partition(),
                 topicId,
                 next,
-                readUpTo == null ? null : Timestamp.from(readUpTo));
+                Timestamp.from(readUpTo));
     }
 
     /** Gives positions of earlier releases the id of the present topic. */

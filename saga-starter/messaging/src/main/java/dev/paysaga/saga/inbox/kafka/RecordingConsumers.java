@@ -33,7 +33,8 @@ public final class RecordingConsumers {
      * Returns a container that is not started.
      *
      * @param settings of the Kafka consumer; keys and values are read as bytes
-     * @param properties with topics, a group id, and a {@link BatchMessageListener} on which a repeated record has no effect
+     * @param properties with topics, a group id, and a {@link BatchMessageListener} on which a repeated record has no effect. A
+     *     repair calls it from another thread
      * @param topicReplaced is called with a topic that uses its offsets again, so that stored ones have lost their meaning. It runs in a
      *     transaction
      */

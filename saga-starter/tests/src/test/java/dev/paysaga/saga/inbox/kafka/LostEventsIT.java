@@ -12,6 +12,8 @@ import dev.paysaga.saga.inbox.Delivery;
 import dev.paysaga.saga.inbox.Tally;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.outbox.Outbox;
+import dev.paysaga.saga.relay.OutboxRelay;
+import dev.paysaga.saga.relay.RelayState;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
@@ -188,17 +190,45 @@ final class LostEventsIT {
     }
 
     @Test
-    void a_resend_has_no_effect_on_a_consumer_whose_inbox_has_forgotten_the_events() throws Exception {
+    void a_publisher_that_was_stopped_for_weeks_repeats_nothing_that_the_inbox_has_forgotten() throws Exception {
         try (var publisher = publisher()) {
-            consume(publisher, "old");
-            publisher.jdbc.update("update outbox set created_at = created_at - interval '20 days'");
-            new JdbcTemplate(consumed.dataSource()).update("delete from inbox");
-            relay(publisher, "lost");
-            damage.deleteRecords(BUMPS);
+            consume(publisher, "just before the stop");
+        }
+        new JdbcTemplate(published.dataSource()).execute("""
+                update outbox set created_at = created_at - interval '20 days';
+                update relay_state set updated_at = updated_at - interval '20 days';
+                update relay_periods set ended_at = ended_at - interval '20 days';
+                update recovery_fence set since = since - interval '20 days'
+                """);
+        new JdbcTemplate(consumed.dataSource()).update("delete from inbox");
+        damage.recreate(BUMPS, 2);
 
-            try (var consumer = consumer(Map.of())) {
-                awaitNotes(consumer, "old", "lost");
-            }
+        try (var publisher = publisher();
+                var consumer = consumer(Map.of())) {
+            relay(publisher, "new");
+
+            awaitNotes(consumer, "just before the stop", "new");
+            assertThat(broker.read(List.of(BUMPS))).hasSizeGreaterThan(1);
+        }
+    }
+
+    @Test
+    void replicas_of_both_services_repair_a_gap_together() throws Exception {
+        try (var leader = publisher();
+                var follower = publisher();
+                var consumer = consumer(Map.of());
+                var other = consumer(Map.of())) {
+            relay(leader, "read");
+            awaitNotes(consumer, "read");
+            await("the noted topic", () -> leader.count("outbox_topics") == 1);
+
+            damage.delete(BUMPS);
+            announce(follower, "during", "after");
+
+            awaitNotes(other, "read", "during", "after");
+            assertThat(leader.context.getBean(OutboxRelay.class).state()).isEqualTo(RelayState.LEADER);
+            assertThat(other.count("lane_gaps")).isOne();
+            assertThat(workOrders(other)).isEmpty();
         }
     }
 
