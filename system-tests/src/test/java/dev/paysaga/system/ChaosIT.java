@@ -33,6 +33,25 @@ class ChaosIT {
         assertClean(PAYSAGA.run("chaos", "--minutes", "10", "--rate", "10"));
     }
 
+    /** On a stack of its own, which these faults change permanently. */
+    @Test
+    @Tag("nightly")
+    void a_kafka_and_a_registry_that_lose_data_lose_or_double_nothing() {
+        assertClean(new CommandLine("chaos-permanent")
+                .sharingClasses()
+                .with("ORDER_DEADLINES_CARD_GRACE", "0s")
+                .run(
+                        "chaos",
+                        "--minutes",
+                        "4",
+                        "--rate",
+                        "5",
+                        "--seed",
+                        "8",
+                        "--faults",
+                        "records-expired,topic-recreated,partitions-added,registry-emptied,kafka-emptied"));
+    }
+
     private static void assertClean(CommandLine.Result chaos) {
         assertThat(chaos.output())
                 .contains("the books balance: no difference")

@@ -1,6 +1,5 @@
 package dev.paysaga.wire;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.paysaga.wire.SchemaIdStore.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +143,8 @@ final class IdGuard {
         long begunBefore = begun.get();
         lock();
         try {
-            // Requests that reach a starting service all come here. They share the next comparison, instead of making one each.
+            // Requests that reach a starting service all come here. They share the next comparison, instead of making
+            // one each.
             if (finished > begunBefore) {
                 return;
             }
