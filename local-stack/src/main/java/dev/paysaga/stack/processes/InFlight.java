@@ -36,6 +36,9 @@ public final class InFlight {
     private static final String RECOVERING =
             "select coalesce(sum(passed - next_offset), 0) from lane_positions where passed > next_offset";
 
+    /** Partitions that wait for events that Kafka has lost. A stack of 0.5.0 lacks the column. */
+    private static final String HELD = "select count(*) from lane_positions p where to_jsonb(p) ->> 'gap' is not null";
+
     /** Without those that wait behind another one about the same order, and those for endpoints that fail. */
     private static final String DUE_WEBHOOKS = """
             select count(*)
@@ -190,7 +193,7 @@ public final class InFlight {
     private void query(String service, Map<String, Long> notRelayed, Map<String, Long> planned, List<String> unknown) {
         try (Connection connection = databases.connect(service)) {
             notRelayed.put(service, Sql.number(connection, NOT_RELAYED));
-            planned.merge(service, Sql.number(connection, RECOVERING), Long::sum);
+            planned.merge(service, Sql.number(connection, RECOVERING) + Sql.number(connection, HELD), Long::sum);
             for (String query : PLANNED.getOrDefault(service, List.of())) {
                 planned.merge(service, Sql.number(connection, query), Long::sum);
             }

@@ -45,7 +45,7 @@ final class PublicApi {
 
     private PublicApi(JavaClasses classes) {
         this.types = classes.that(resideInAnyPackage(LIBRARIES).or(FOR_ADAPTERS)).stream()
-                .filter(type -> !type.getPackageName().equals("dev.paysaga.saga.internal"))
+                .filter(type -> !type.getPackageName().endsWith(".internal"))
                 .filter(PublicApi::isUsable)
                 .toList();
     }

@@ -1,7 +1,7 @@
 package dev.paysaga.saga.inbox;
 
-import dev.paysaga.saga.internal.RunningTime;
 import dev.paysaga.saga.jdbc.DayPartitions;
+import dev.paysaga.saga.outbox.internal.RunningTime;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -1,7 +1,7 @@
 package dev.paysaga.saga.outbox;
 
-import dev.paysaga.saga.internal.RunningTime;
 import dev.paysaga.saga.jdbc.DayPartitions;
+import dev.paysaga.saga.outbox.internal.RunningTime;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

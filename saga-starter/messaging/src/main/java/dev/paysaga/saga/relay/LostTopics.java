@@ -1,13 +1,13 @@
 package dev.paysaga.saga.relay;
 
 import dev.paysaga.saga.datasource.ConnectionPool;
-import dev.paysaga.saga.internal.RepairTopic;
-import dev.paysaga.saga.internal.RepairTopic.Message;
-import dev.paysaga.saga.internal.Resend;
-import dev.paysaga.saga.internal.RunningTime;
-import dev.paysaga.saga.internal.TopicState;
-import dev.paysaga.saga.internal.TopicStates;
+import dev.paysaga.saga.outbox.internal.RunningTime;
 import dev.paysaga.saga.relay.OutboxTopics.Expected;
+import dev.paysaga.saga.relay.internal.RepairTopic;
+import dev.paysaga.saga.relay.internal.RepairTopic.Message;
+import dev.paysaga.saga.relay.internal.Resend;
+import dev.paysaga.saga.relay.internal.TopicState;
+import dev.paysaga.saga.relay.internal.TopicStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -1,6 +1,6 @@
 package dev.paysaga.saga.relay;
 
-import dev.paysaga.saga.internal.TopicState;
+import dev.paysaga.saga.relay.internal.TopicState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.paysaga.saga.relay;
 
-import dev.paysaga.saga.internal.Resend;
-import dev.paysaga.saga.internal.TopicState;
+import dev.paysaga.saga.relay.internal.Resend;
+import dev.paysaga.saga.relay.internal.TopicState;
 import dev.paysaga.saga.trace.Spans;
 import dev.paysaga.saga.trace.TraceSpan;
 import dev.paysaga.saga.trace.Traces;

@@ -3,7 +3,6 @@ package dev.paysaga.saga.relay;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.paysaga.saga.AccessCheck;
-import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.MinimumVersions;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
@@ -11,9 +10,10 @@ import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.SagaSwitch;
-import dev.paysaga.saga.internal.RepairConfiguration;
-import dev.paysaga.saga.internal.RepairTopic;
-import dev.paysaga.saga.internal.TopicStates;
+import dev.paysaga.saga.relay.internal.ProducerSettings;
+import dev.paysaga.saga.relay.internal.RepairConfiguration;
+import dev.paysaga.saga.relay.internal.RepairTopic;
+import dev.paysaga.saga.relay.internal.TopicStates;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.wire.EventCatalog;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -83,7 +83,7 @@ public final class RelayAutoConfiguration {
         RelayDatabase database = owner.as(
                 Objects.requireNonNull(role.username(), "saga.relay.username"),
                 Objects.requireNonNullElse(role.password(), ""));
-        Map<String, Object> kafka = KafkaSettings.ofProducers(context);
+        Map<String, Object> kafka = ProducerSettings.of(context);
         var metrics = new RelayMetrics(meters);
         var relay = new OutboxRelay(
                 database,
@@ -106,7 +106,7 @@ public final class RelayAutoConfiguration {
                 CloudEvents.source(saga.serviceName()),
                 saga.produces(),
                 saga.outbox().retention(),
-                new TopicStates(KafkaSettings.ofProducers(context)),
+                new TopicStates(ProducerSettings.of(context)),
                 repairs,
                 database.jdbc());
     }

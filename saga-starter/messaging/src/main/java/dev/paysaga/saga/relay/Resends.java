@@ -1,8 +1,8 @@
 package dev.paysaga.saga.relay;
 
-import dev.paysaga.saga.internal.Resend;
-import dev.paysaga.saga.internal.RunningTime;
-import dev.paysaga.saga.internal.TopicState;
+import dev.paysaga.saga.outbox.internal.RunningTime;
+import dev.paysaga.saga.relay.internal.Resend;
+import dev.paysaga.saga.relay.internal.TopicState;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

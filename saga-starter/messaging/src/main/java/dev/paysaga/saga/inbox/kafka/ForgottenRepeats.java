@@ -1,7 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.saga.internal.Resend;
+import dev.paysaga.saga.relay.internal.Resend;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.time.Duration;
 import java.time.Instant;

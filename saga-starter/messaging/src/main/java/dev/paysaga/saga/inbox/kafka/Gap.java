@@ -1,7 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
-import dev.paysaga.saga.internal.Resend;
-import dev.paysaga.saga.internal.TopicState;
+import dev.paysaga.saga.relay.internal.Resend;
+import dev.paysaga.saga.relay.internal.TopicState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

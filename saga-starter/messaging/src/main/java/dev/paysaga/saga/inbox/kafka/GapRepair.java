@@ -2,11 +2,11 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.kafka.Gap.Cause;
 import dev.paysaga.saga.inbox.kafka.Gap.State;
-import dev.paysaga.saga.internal.RepairTopic;
-import dev.paysaga.saga.internal.RepairTopic.Message;
-import dev.paysaga.saga.internal.Resend;
-import dev.paysaga.saga.internal.TopicState;
-import dev.paysaga.saga.internal.TopicStates;
+import dev.paysaga.saga.relay.internal.RepairTopic;
+import dev.paysaga.saga.relay.internal.RepairTopic.Message;
+import dev.paysaga.saga.relay.internal.Resend;
+import dev.paysaga.saga.relay.internal.TopicState;
+import dev.paysaga.saga.relay.internal.TopicStates;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.kafka.Gap.State;
-import dev.paysaga.saga.internal.Resend;
+import dev.paysaga.saga.relay.internal.Resend;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import java.time.Instant;

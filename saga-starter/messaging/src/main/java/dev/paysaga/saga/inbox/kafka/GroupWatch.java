@@ -1,7 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.kafka.PositionChanges.End;
-import dev.paysaga.saga.internal.RunningTime;
+import dev.paysaga.saga.outbox.internal.RunningTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.paysaga.saga.inbox.kafka;
 
 import static dev.paysaga.saga.jdbc.Rows.column;
 
-import dev.paysaga.saga.internal.TopicState;
+import dev.paysaga.saga.relay.internal.TopicState;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.HashMap;

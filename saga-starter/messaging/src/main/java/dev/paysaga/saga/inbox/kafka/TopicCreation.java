@@ -1,7 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
-import dev.paysaga.saga.internal.TopicStates;
+import dev.paysaga.saga.relay.internal.TopicStates;
 import dev.paysaga.wire.AdminClients;
 import java.util.Collection;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.kafka.Gap.Cause;
 import dev.paysaga.saga.inbox.kafka.Gap.State;
-import dev.paysaga.saga.internal.Resend;
+import dev.paysaga.saga.relay.internal.Resend;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.paysaga.saga.internal;
+package dev.paysaga.saga.relay.internal;
 
 import java.time.Instant;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.paysaga.saga.internal;
+package dev.paysaga.saga.relay.internal;
 
 import dev.paysaga.wire.AdminClients;
 import java.time.Duration;

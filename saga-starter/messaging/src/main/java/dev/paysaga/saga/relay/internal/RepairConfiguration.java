@@ -1,4 +1,4 @@
-package dev.paysaga.saga.internal;
+package dev.paysaga.saga.relay.internal;
 
 import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.SagaProperties;
@@ -33,6 +33,6 @@ public final class RepairConfiguration {
                 new RepairTopic.Clients(
                         admin.getConfigurationProperties(),
                         KafkaSettings.ofConsumers(context),
-                        KafkaSettings.ofProducers(context)));
+                        ProducerSettings.of(context)));
     }
 }

@@ -1,4 +1,4 @@
-package dev.paysaga.saga.internal;
+package dev.paysaga.saga.outbox.internal;
 
 import java.sql.Timestamp;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package dev.paysaga.saga.internal;
+package dev.paysaga.saga.outbox.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.saga.internal.RunningTime.Period;
-import dev.paysaga.saga.internal.RunningTime.Relayed;
+import dev.paysaga.saga.outbox.internal.RunningTime.Period;
+import dev.paysaga.saga.outbox.internal.RunningTime.Relayed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
