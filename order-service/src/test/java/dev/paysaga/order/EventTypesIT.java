@@ -82,13 +82,13 @@ class EventTypesIT extends OrderTestBase {
     }
 
     @Test
-    void an_order_with_the_type_of_another_topics_event_is_parked() {
-        receive(Topics.ORDER_REQUESTS, CloudEventHeaders.TYPE, "OrderCanceled", jsonOrder());
+    void an_order_with_the_type_of_another_topics_event_is_parked_unless_it_is_json_without_a_schema_id() {
+        receive(Topics.ORDER_REQUESTS, CloudEventHeaders.TYPE, "OrderPlaced", jsonOrder());
         receive(Topics.ORDER_REQUESTS, CloudEventHeaders.TYPE, "OrderCanceled", avroOrder());
 
-        assertThat(reasons()).hasSize(2).allMatch(reason -> reason.contains("OrderCanceled"));
+        assertThat(reasons()).hasSize(1).allMatch(reason -> reason.contains("OrderCanceled"));
         assertThat(exists("avro")).isFalse();
-        assertThat(exists("json")).isFalse();
+        assertThat(exists("json")).isTrue();
     }
 
     @Test

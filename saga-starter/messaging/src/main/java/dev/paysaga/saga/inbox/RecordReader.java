@@ -166,7 +166,7 @@ final class RecordReader {
                         + " value's five-byte prefix. Read without that header: " + failure.getMessage();
     }
 
-    /** @param type the event that the record's header names; null if it names none */
+    /** @param type the event that the record's header names; null if it names none. A plain record has no schema id to compare it with */
     private SpecificRecord decode(String topic, String key, @Nullable String type, byte @Nullable [] payload) {
         if (plain != null
                 && payload != null
@@ -174,22 +174,13 @@ final class RecordReader {
                 && payload[0] != 0
                 && plain.topics().contains(topic)) {
             try {
-                return requireType(type, plain.decode(topic, payload));
+                return plain.decode(topic, payload);
             } catch (IllegalArgumentException e) {
                 throw new InvalidPlainRecord(e.getMessage() + (key.isEmpty() ? "" : " (key " + key + ")"));
             }
         }
         SpecificRecord body = wire.decode(payload, type);
         requireTopicOf(topic, body.getSchema());
-        return body;
-    }
-
-    private static SpecificRecord requireType(@Nullable String type, SpecificRecord body) {
-        String name = body.getSchema().getName();
-        if (type != null && !type.equalsIgnoreCase(name)) {
-            throw new IllegalArgumentException(
-                    "the header " + CloudEventHeaders.TYPE + " names " + type + ", but the value is read as " + name);
-        }
         return body;
     }
 
