@@ -167,7 +167,13 @@ public record WorkOrderText(
             case BACKUP_FAILING ->
                 general(kind, "Fix the cause below. This closes by itself after the next backup.", null);
             case DISK_LOW -> general(kind, "Free some space, or enlarge the disk. This then closes by itself.", null);
-            case RESERVATION_UNDECIDED, REQUESTS_LOST, EVENTS_LOST, NOT_RECOVERED, MISSING_AFTER_RECOVERY ->
+            case EVENTS_LOST ->
+                general(
+                        kind,
+                        "Orders or payments of one period may be missing. Have your system's operator follow the details below first."
+                                + " Only then choose “Accept as is”.",
+                        null);
+            case RESERVATION_UNDECIDED, REQUESTS_LOST, NOT_RECOVERED, MISSING_AFTER_RECOVERY ->
                 general(kind, "Follow the details below, then choose “Accept as is”.", ACCEPT);
         };
     }

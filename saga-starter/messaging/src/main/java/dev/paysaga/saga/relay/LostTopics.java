@@ -217,7 +217,7 @@ final class LostTopics implements Resends, AutoCloseable {
 
     private void want(String topic, String reason) {
         if (wanted.add(topic)) {
-            LOG.warn("The events that the outbox has for topic {} are published again, because {}", topic, reason);
+            LOG.warn("If the outbox has events for topic {}, they are published again, because {}", topic, reason);
         }
         due = true;
     }

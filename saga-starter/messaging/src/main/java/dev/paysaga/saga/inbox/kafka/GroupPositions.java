@@ -145,7 +145,10 @@ final class GroupPositions {
     private boolean inspect(String topic, Map<Integer, Position> positions, TopicState state) {
         Finding finding = Gap.find(positions, state).orElse(null);
         if (finding != null) {
-            open(topic, finding, positions, state);
+            // The offsets may be those of a topic that was created after its id was read.
+            if (finding.cause() != Cause.TRUNCATED || hasId(topic, state.id())) {
+                open(topic, finding, positions, state);
+            }
             return true;
         }
         List<Integer> missing = IntStream.range(0, state.partitions())
@@ -157,6 +160,11 @@ final class GroupPositions {
         }
         complete(topic, missing, positions, state);
         return true;
+    }
+
+    private boolean hasId(String topic, String id) {
+        return states.read(List.of(topic)).get(topic) instanceof TopicState state
+                && state.id().equals(id);
     }
 
     /**
