@@ -3,7 +3,7 @@ package dev.paysaga.stack.chaos.faults;
 import java.time.Duration;
 import java.util.List;
 
-/** Offers a target for each kind of fault, whatever is installed, and causes none. */
+/** A stub that lists a target for every kind of network fault, and injects no fault. */
 final class StubNetwork implements NetworkFaults {
 
     @Override
