@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderRejected;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
@@ -11,7 +12,6 @@ import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.Reactions;
-import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
@@ -178,10 +178,9 @@ final class OrderRecovery implements StateRecovery {
                 for (PublishedEvent published : List.copyOf(left)) {
                     Order next = PublishedHistory.after(published.body(), now);
                     if (!next.equals(now)) {
-                        // One cause can publish OrderPaid and the events of outside refunds. Each needs its own history
-                        // entry.
+                        // One cause can publish OrderPaid and outside refunds. Each needs its own history entry.
                         boolean outside = next.refunds().stream()
-                                .anyMatch(refund -> refund.refundNo().startsWith(Refund.RESERVED_PREFIX));
+                                .anyMatch(refund -> RefundKind.of(refund.refundNo()) != RefundKind.REQUESTED);
                         orders.record(
                                 outside ? published.id() : published.cause(), RECOVERY, new Decision(next, List.of()));
                         left.remove(published);

@@ -11,6 +11,7 @@ import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.PayerBalance;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.explorer.Invariant;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Refund;
@@ -112,7 +113,7 @@ final class PayerInvariants {
     private static @Nullable Long granted(Saga saga, boolean oneClaim) {
         List<Long> asked = Stream.concat(
                         saga.refunds().stream()
-                                .filter(refund -> !refund.refundNo().startsWith(Refund.RESERVED_PREFIX))
+                                .filter(refund -> RefundKind.of(refund.refundNo()) == RefundKind.REQUESTED)
                                 .map(Refund::amount),
                         books(saga).refunds().stream()
                                 .filter(made -> made.callId() == null

@@ -1,6 +1,7 @@
 package dev.paysaga.console.client;
 
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.wire.Operations.Subject;
 import java.math.BigInteger;
@@ -72,7 +73,7 @@ public record WorkOrderItem(
 
     /** Whether its money in suspense is what a provider did not refund, so that there is no wallet to pay it to. */
     public static boolean isCardRefund(@Nullable String refundNo) {
-        return refundNo != null && refundNo.startsWith("~kept-");
+        return refundNo != null && RefundKind.of(refundNo) == RefundKind.KEPT;
     }
 
     public WorkOrderText text() {

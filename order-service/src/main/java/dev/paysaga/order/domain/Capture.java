@@ -15,6 +15,9 @@ public record Capture(
         Status status,
         @Nullable String failure) {
 
+    /** Begins the numbers that Paysaga gives to captures. */
+    public static final String RESERVED_PREFIX = "~";
+
     /** The names are stored and part of the API. */
     public enum Status {
         REQUESTED,

@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CardReactions {
 
-    private static final String AUTOMATIC_CAPTURE_NO = Refund.RESERVED_PREFIX + "auto";
+    private static final String AUTOMATIC_CAPTURE_NO = Capture.RESERVED_PREFIX + "auto";
 
     /** Each view of an order shows all its captures. */
     private static final int MOST_CAPTURES = 20;

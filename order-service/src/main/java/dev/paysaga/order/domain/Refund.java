@@ -25,9 +25,6 @@ public record Refund(
         boolean reported,
         @Nullable Long mostReturned) {
 
-    /** Begins the numbers that Paysaga gives to captures and refunds of a card order. */
-    public static final String RESERVED_PREFIX = "~";
-
     /** @throws IllegalArgumentException if the parts contradict the status */
     public Refund {
         boolean paid = status == RefundStatus.REQUESTED || status == RefundStatus.COMPLETED;

@@ -7,6 +7,7 @@ import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RefundFailed;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.RefundSuspended;
 import dev.paysaga.saga.ImpossibleTransition;
@@ -200,7 +201,7 @@ public final class RefundReactions {
     }
 
     static boolean isOutside(String refundNo, Order now) {
-        return now.terms().isCard() && refundNo.startsWith(Refund.RESERVED_PREFIX);
+        return now.terms().isCard() && RefundKind.of(refundNo) != RefundKind.REQUESTED;
     }
 
     /** The requests of all refunds that have no outcome yet. */

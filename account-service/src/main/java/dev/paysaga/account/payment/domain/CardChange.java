@@ -34,6 +34,7 @@ final class CardChange {
     private final List<Transfer> transfers = new ArrayList<>();
     private final List<AccountWorkOrder> workOrders = new ArrayList<>();
     private final List<SpecificRecord> events = new ArrayList<>();
+    private final List<Runnable> afterDebts = new ArrayList<>();
     private Payment.Status status;
     private @Nullable String reason;
     private Card.@Nullable Page page;
@@ -45,6 +46,7 @@ final class CardChange {
     private Card.Promises promises;
     private Card.Published published;
     private Card.Debt debt;
+    private boolean concernsBalance;
 
     CardChange(Payment payment, PaymentAccounts accounts) {
         Card card = payment.requireCard();
@@ -213,6 +215,7 @@ final class CardChange {
 
     void show(Snapshot shown) {
         snapshot = shown;
+        concernsBalance = true;
     }
 
     void noteProcessing(Instant now) {
@@ -228,6 +231,7 @@ final class CardChange {
 
     void add(Card.Fact fact) {
         facts.add(fact);
+        concernsBalance |= fact == Card.Fact.CANCELED || fact == Card.Fact.MISMATCH_WRITTEN_OFF;
     }
 
     void remove(Card.Fact fact) {
@@ -247,6 +251,7 @@ final class CardChange {
     /** The status of a captured payment follows from its refunds. */
     void put(PaymentRefund refund) {
         refunds.put(refund.refundNo(), refund);
+        concernsBalance = true;
         if (captured > 0) {
             become(Payment.statusAfter(refunds(), captured));
         }
@@ -266,6 +271,7 @@ final class CardChange {
 
     void put(Card.Debt next) {
         debt = next;
+        concernsBalance = true;
     }
 
     // ---- calls ----
@@ -357,7 +363,17 @@ final class CardChange {
         return new Payment(before.orderId(), before.merchantId(), status, terms(), reason, refunds(), version, card);
     }
 
+    /** Defers a step whose events must follow those about the balance. It must not change the balance. */
+    void afterDebts(Runnable step) {
+        afterDebts.add(step);
+    }
+
+    /** The one exit of all decisions. Here, work orders and the order follow a change of the balance. */
     Decision decision() {
+        if (concernsBalance) {
+            Debts.follow(this);
+        }
+        afterDebts.forEach(Runnable::run);
         return new Decision(payment(), accounts, transfers, workOrders, events);
     }
 

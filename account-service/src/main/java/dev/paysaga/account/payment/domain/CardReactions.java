@@ -89,10 +89,11 @@ public final class CardReactions {
             throw new ImpossibleTransition(payment, event);
         }
         UnwantedCards.cancel(change);
-        Debts.follow(change);
-        if (change.has(Card.Fact.VOIDED) || UnwantedCards.isUndone(change)) {
-            UnwantedCards.publishVoided(change);
-        }
+        change.afterDebts(() -> {
+            if (change.has(Card.Fact.VOIDED) || UnwantedCards.isUndone(change)) {
+                UnwantedCards.publishVoided(change);
+            }
+        });
         return change.decision();
     }
 

@@ -7,6 +7,7 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.PENDING;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.List;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CardRefunds {
 
-    /** Begins the numbers of refunds that the merchant did not request here. */
-    static final String UNREQUESTED = "~";
-
     /** A refund that fails for one of these would have repeated another, so nothing stays owed. */
     private static final Set<String> REDUNDANT = Set.of(Reasons.REFUND_EXCEEDS_CAPTURED, Reasons.REFUNDED_ELSEWHERE);
 
@@ -43,7 +41,7 @@ final class CardRefunds {
         if (!payment.status().isCaptured()
                 || change.isUnwanted()
                 || event.getAmount() <= 0
-                || refundNo.startsWith(UNREQUESTED)
+                || RefundKind.of(refundNo) != RefundKind.REQUESTED
                 || !event.getCurrency().equals(change.terms().currency())
                 || differs && !adopted) {
             throw new ImpossibleTransition(payment, event);
@@ -63,7 +61,6 @@ final class CardRefunds {
         if (refund.status() != PENDING) {
             change.publish(PaymentEvents.answer(refund, payment));
         }
-        Debts.follow(change);
         return change.decision();
     }
 
@@ -83,8 +80,7 @@ final class CardRefunds {
         } else if (refund.amount() > change.captured()) {
             change.put(refund.exceedsCaptured());
         } else {
-            // RefundLimits checks the sum after an inquiry. After a restore, the refunds here may be stale, and this
-            // one may already be paid.
+            // RefundLimits checks the sum after an inquiry. Here, the refunds may be stale after a restore.
             change.put(refund);
             change.put(change.card().promises().withLimit(refund.refundNo(), event.getMostReturned()));
             change.plan(CardCall.Kind.REFUND, refund.refundNo(), refund.amount(), context.at());
@@ -119,10 +115,15 @@ final class CardRefunds {
     static void apply(Snapshot snapshot, CardChange change) {
         for (Snapshot.Refund shown : snapshot.refunds()) {
             if (shown.status() == Snapshot.RefundStatus.FAILED) {
-                fail(assign(shown, change), Reasons.PROVIDER_REFUSED, false, change);
+                record(shown, change);
+                fail(
+                        Objects.requireNonNull(change.refundOf(shown)).refundNo(),
+                        Reasons.PROVIDER_REFUSED,
+                        false,
+                        change);
             }
         }
-        snapshot.refunds().forEach(shown -> assign(shown, change));
+        snapshot.refunds().forEach(shown -> record(shown, change));
         for (PaymentRefund refund : succeeded(change)) {
             PaymentRefund completed = refund.decided(COMPLETED, null);
             change.put(completed);
@@ -136,8 +137,7 @@ final class CardRefunds {
     /** The pending refunds that the order waits for, because it has caused them. */
     static Stream<PaymentRefund> pendingOwn(CardChange change) {
         return pending(change)
-                .filter(refund ->
-                        isRequested(refund, change) || refund.refundNo().equals(UnwantedCards.CANCEL));
+                .filter(refund -> isRequested(refund, change) || refund.kind() == RefundKind.CANCELLATION);
     }
 
     /** The pending refunds that a paid order knows only from PaymentBalanceChanged. */
@@ -172,38 +172,65 @@ final class CardRefunds {
     }
 
     /**
-     * Gives a refund its number when it first appears, and a new one if it goes on after an operator has failed it.
+     * How a refund that the provider shows relates to those of the payment.
      *
-     * @return the number
+     * @param number its number from now on
+     * @param sentAs the number whose call made it; null if it was made in the dashboard
+     * @param request the payment's refund with that number; null if there is none, or a restore has lost it
      */
-    private static String assign(Snapshot.Refund shown, CardChange change) {
-        boolean failed = shown.status() == Snapshot.RefundStatus.FAILED;
-        if (change.refundOf(shown) instanceof PaymentRefund known && (known.status() != FAILED || failed)) {
-            return known.refundNo();
+    private record Match(
+            String number,
+            @Nullable String sentAs,
+            @Nullable PaymentRefund request) {
+
+        /** Whether it executed although Paysaga had failed its request. */
+        boolean isLate() {
+            return request != null && request.status() == FAILED;
         }
-        String outside = UNREQUESTED + shown.id();
-        String own = requestedAs(shown, change.before()).orElse(null);
-        PaymentRefund requested = own == null ? null : change.refund(own);
-        boolean takesNumber =
-                own != null && change.refund(outside) == null && !change.isShown(own) && fits(shown, requested);
-        String number = takesNumber ? Objects.requireNonNull(own) : outside;
-        if (!(change.refund(number) instanceof PaymentRefund same && same.amount() == shown.amount())) {
-            if (!failed && requested != null && requested.status() == FAILED) {
+    }
+
+    /** @return null if it has a number already. One that goes on after an operator has failed it needs a new one */
+    private static @Nullable Match match(Snapshot.Refund shown, CardChange change) {
+        if (change.refundOf(shown) instanceof PaymentRefund known
+                && (known.status() != FAILED || shown.status() == Snapshot.RefundStatus.FAILED)) {
+            return null;
+        }
+        String outside = RefundKind.OUTSIDE.number(shown.id());
+        String sentAs = requestedAs(shown, change.before()).orElse(null);
+        if (sentAs == null) {
+            return new Match(outside, null, null);
+        }
+        PaymentRefund request = change.refund(sentAs);
+        boolean takesNumber = change.refund(outside) == null && !change.isShown(sentAs) && fits(shown, request);
+        return new Match(takesNumber ? sentAs : outside, sentAs, request);
+    }
+
+    /** Adds a refund that the provider shows for the first time, and ends the call that made it. */
+    private static void record(Snapshot.Refund shown, CardChange change) {
+        Match match = match(shown, change);
+        if (match == null) {
+            return;
+        }
+        boolean failed = shown.status() == Snapshot.RefundStatus.FAILED;
+        if (!(change.refund(match.number()) instanceof PaymentRefund same && same.amount() == shown.amount())) {
+            if (!failed && match.isLate()) {
                 Debts.noteUnintended(shown.amount(), change);
             }
-            change.put(PaymentRefund.pending(number, shown.amount(), List.of()));
+            change.put(PaymentRefund.pending(match.number(), shown.amount(), List.of()));
         }
-        change.number(shown, number);
-        if (failed
-                && !takesNumber
-                && requested != null
-                && requested.status() == PENDING
-                && !change.isShown(requested.refundNo())) {
-            fail(requested.refundNo(), Reasons.PROVIDER_REFUSED, false, change); // a lost refund has used up its key
-        } else if (own != null) {
-            closeCall(own, true, change);
+        change.number(shown, match.number());
+        if (match.sentAs() instanceof String sentAs) {
+            boolean keyUsedUp = failed
+                    && !sentAs.equals(match.number())
+                    && match.request() instanceof PaymentRefund request
+                    && request.status() == PENDING
+                    && !change.isShown(sentAs);
+            if (keyUsedUp) {
+                fail(sentAs, Reasons.PROVIDER_REFUSED, false, change); // by a lost refund of another amount
+            } else {
+                closeCall(sentAs, true, change);
+            }
         }
-        return number;
     }
 
     /**
@@ -268,7 +295,7 @@ final class CardRefunds {
 
     /** Whether the order has asked for this amount under this number, and so waits for the answer. */
     private static boolean isRequested(PaymentRefund refund, CardChange change) {
-        return !refund.refundNo().startsWith(UNREQUESTED)
+        return refund.kind() == RefundKind.REQUESTED
                 && change.call(CardCall.Kind.REFUND, refund.refundNo())
                         .filter(call -> call.amount() == refund.amount())
                         .isPresent();

@@ -63,12 +63,13 @@ public final class CardSnapshots {
         if (change.isUnwanted()) {
             UnwantedCards.undo(snapshot, change, now, debitRefundDelay);
         }
-        Debts.follow(change);
-        CardReviews.apply(snapshot, change);
-        if (hadWorkOrder) {
-            change.put(CardWorkOrders.mismatch(payment, change.card().mismatches(), "", null)
-                    .settled("the provider's state fits again"));
-        }
+        change.afterDebts(() -> {
+            CardReviews.apply(snapshot, change);
+            if (hadWorkOrder) {
+                change.put(CardWorkOrders.mismatch(payment, change.card().mismatches(), "", null)
+                        .settled("the provider's state fits again"));
+            }
+        });
         return change.decision();
     }
 
@@ -88,7 +89,6 @@ public final class CardSnapshots {
         if (change.has(Fact.VOIDED)) {
             UnwantedCards.suspendUnrefunded(change);
         }
-        Debts.follow(change);
     }
 
     private static Decision mismatch(String what, @Nullable String cause, CardChange change) {
@@ -96,7 +96,8 @@ public final class CardSnapshots {
                 || CardRefunds.pendingOwn(change).findAny().isPresent()
                 || change.has(Fact.CANCELED) && !change.has(Fact.VOIDED);
         if (!change.has(Fact.MISMATCH) || orderWaits && change.has(Fact.MISMATCH_WRITTEN_OFF)) {
-            change.put(CardWorkOrders.mismatch(change.before(), change.beginMismatch(), what, cause));
+            change.afterDebts(
+                    () -> change.put(CardWorkOrders.mismatch(change.before(), change.beginMismatch(), what, cause)));
         }
         return change.decision();
     }

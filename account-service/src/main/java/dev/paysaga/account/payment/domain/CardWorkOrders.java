@@ -131,7 +131,6 @@ public final class CardWorkOrders {
             default -> resolveDebt(workOrder, action, change);
         }
         change.put(workOrder.resolvedBy(command));
-        Debts.follow(change);
         return change.decision();
     }
 

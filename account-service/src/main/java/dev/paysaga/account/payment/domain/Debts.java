@@ -8,6 +8,7 @@ import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PendingRefund;
+import dev.paysaga.events.RefundKind;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Debts {
 
-    /** Begins the numbers of failed refunds that were paid elsewhere. */
-    private static final String PAID = CardRefunds.UNREQUESTED + "paid-";
-
     private Debts() {}
 
-    /** Call it at the end of each decision that can change the balance. */
+    /** The last step of {@link CardChange#decision}. */
     static void follow(CardChange change) {
         if (change.captured() > 0) {
             UnwantedCards.followSuspense(change);
@@ -128,7 +126,8 @@ final class Debts {
     /** An operator pays the open debt in another way. As for a canceled order, the money passes through suspense. */
     static void paidElsewhere(CardChange change) {
         Card.Debt debt = close(change);
-        PaymentRefund paid = PaymentRefund.pending(PAID + debt.number(), debt.owedToPayer(), List.of())
+        PaymentRefund paid = PaymentRefund.pending(
+                        RefundKind.PAID_ELSEWHERE.number(String.valueOf(debt.number())), debt.owedToPayer(), List.of())
                 .paidOut();
         String currency = change.terms().currency();
         change.put(paid);

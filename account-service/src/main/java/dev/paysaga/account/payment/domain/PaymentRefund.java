@@ -1,6 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.RestockLine;
 import dev.paysaga.saga.Coded;
@@ -9,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One refund of a payment.
+ * Money that goes back to the payer, or was meant to. For a card payment, its {@link #kind} says who caused it.
  *
- * @param refundNo the merchant's own number, unique within the order
+ * @param refundNo unique within the order; the merchant's own number if the refund was requested
  * @param amount minor units, at least 1
  * @param restock units that inventory puts back once the refund is paid; passed on unread
  * @param attempts to credit the payer's account
@@ -74,6 +75,11 @@ public record PaymentRefund(
 
     static PaymentRefund pending(String refundNo, long amount, List<RestockLine> restock) {
         return new PaymentRefund(refundNo, amount, restock, Status.PENDING, 0, null, null);
+    }
+
+    /** Only for a card payment. */
+    RefundKind kind() {
+        return RefundKind.of(refundNo);
     }
 
     /** Whether it counts against the captured amount: false if the merchant kept, or got back, the money. */

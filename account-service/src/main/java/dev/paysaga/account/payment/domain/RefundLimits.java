@@ -4,7 +4,9 @@ import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.CardCall.State;
 import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.events.RefundKind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares each card refund with the payment's balance before each send, right after an inquiry. The provider's own check is not
@@ -13,33 +15,77 @@ import java.util.List;
  */
 final class RefundLimits {
 
-    private RefundLimits() {}
+    private final CardCall call;
+    private final CardChange change;
+    private final PaymentBalance balance;
+    private final List<CardCall> later;
 
-    /** Refuses a refund that would repay too much, or stops it if an earlier send may still take effect. Call it oldest first. */
+    /** What has gone back, or can reach the payer before this refund. */
+    private final long others;
+
+    private RefundLimits(CardCall call, CardChange change) {
+        this.call = call;
+        this.change = change;
+        this.balance = change.balance();
+        this.later = later(call, change);
+        this.others = balance.returning() - call.amount() - unsent(later, change);
+    }
+
+    /** Refuses a refund that would repay too much, or stops it if an earlier send may still take effect. Older calls go first. */
     static CardCall apply(CardCall call, CardChange change) {
-        if (call.kind() != Kind.REFUND || call.state() != State.PLANNED && call.state() != State.UNKNOWN) {
-            return call;
+        boolean maySend = call.state() == State.PLANNED || call.state() == State.UNKNOWN;
+        return call.kind() == Kind.REFUND && maySend ? new RefundLimits(call, change).apply() : call;
+    }
+
+    private CardCall apply() {
+        if (call.state() == State.PLANNED && RefundKind.of(call.number()) == RefundKind.CANCELLATION && room() > 0) {
+            change.put(PaymentRefund.pending(call.number(), room(), List.of()));
+            return call.resized(room());
         }
-        PaymentBalance balance = change.balance();
-        List<CardCall> later = later(call, change);
-        long others = balance.returning() - call.amount() - unsent(later, change);
-        long room = balance.taken() - others - UnwantedCards.suspended(change);
-        if (call.state() == State.PLANNED && call.number().equals(UnwantedCards.CANCEL) && room > 0) {
-            change.put(PaymentRefund.pending(call.number(), room, List.of()));
-            return call.resized(room);
-        }
-        // The operator saw no later request, and the order accepted those in addition to this one.
-        Long limit = change.card().promises().limits().get(call.number());
-        boolean known = limit == null
-                ? call.amount() > room || !mayRepeatPayOut(call, change)
-                : others - sent(later, change) + call.amount() <= limit;
-        if (call.amount() <= room && known) {
+        String refusal = refusal();
+        if (refusal == null) {
             return call;
         }
         return call.state() == State.PLANNED
-                ? call.answered(
-                        State.REFUSED, false, reason(balance, known || others == balance.chargedBack()), call.trace())
+                ? call.answered(State.REFUSED, false, refusal, call.trace())
                 : call.stopped();
+    }
+
+    /** @return null if the refund may be sent */
+    private @Nullable String refusal() {
+        if (exceedsWhatCallerKnew()) {
+            return others == balance.chargedBack() ? excessReason() : Reasons.REFUNDED_ELSEWHERE;
+        }
+        if (call.amount() > room()) {
+            return excessReason();
+        }
+        if (mayRepeatPayOut()) {
+            return Reasons.REFUNDED_ELSEWHERE;
+        }
+        return null;
+    }
+
+    /** What the merchant still keeps. */
+    private long room() {
+        return balance.taken() - others - UnwantedCards.suspended(change);
+    }
+
+    /** The caller saw no later request, and the order accepted those in addition to this one. */
+    private boolean exceedsWhatCallerKnew() {
+        return limit() instanceof Long limit && others - sent(later, change) + call.amount() > limit;
+    }
+
+    /** A program retries a failed refund without knowing that staff have paid it. */
+    private boolean mayRepeatPayOut() {
+        return limit() == null && call.state() == State.PLANNED && !change.isUnwanted() && balance.paidElsewhere() > 0;
+    }
+
+    private @Nullable Long limit() {
+        return change.card().promises().limits().get(call.number());
+    }
+
+    private String excessReason() {
+        return balance.chargedBack() > 0 ? Reasons.CHARGE_DISPUTED : Reasons.REFUND_EXCEEDS_CAPTURED;
     }
 
     /**
@@ -60,21 +106,6 @@ final class RefundLimits {
                 .skip(1)
                 .filter(other -> other.kind() == Kind.REFUND)
                 .toList();
-    }
-
-    /** A program retries a failed refund without knowing that staff have paid it. */
-    private static boolean mayRepeatPayOut(CardCall call, CardChange change) {
-        return call.state() == State.PLANNED
-                && !change.isUnwanted()
-                && change.balance().paidElsewhere() > 0;
-    }
-
-    /** @param noUnknownRefund whether no refund can have replaced this one unseen */
-    private static String reason(PaymentBalance balance, boolean noUnknownRefund) {
-        if (!noUnknownRefund) {
-            return Reasons.REFUNDED_ELSEWHERE;
-        }
-        return balance.chargedBack() > 0 ? Reasons.CHARGE_DISPUTED : Reasons.REFUND_EXCEEDS_CAPTURED;
     }
 
     /** The pending refunds that cannot reach the payer before this one. */

@@ -2,6 +2,7 @@ package dev.paysaga.account.payment.domain;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.RefundKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -131,7 +132,7 @@ final class SnapshotCheck {
         Card card = payment.requireCard();
         return refund.callId() != null
                 && !card.refundNos().containsKey(refund.id())
-                && payment.refund(CardRefunds.UNREQUESTED + refund.id()).isEmpty()
+                && payment.refund(RefundKind.OUTSIDE.number(refund.id())).isEmpty()
                 && CardRefunds.requestedAs(refund, payment).isEmpty()
                 && !card.has(Card.Fact.MISMATCH_WRITTEN_OFF);
     }

@@ -7,6 +7,7 @@ import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.PaymentEvents.VoidOutcome;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
+import dev.paysaga.events.RefundKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class UnwantedCards {
 
     /** The number of the refund that returns an unwanted capture. */
-    static final String CANCEL = CardRefunds.UNREQUESTED + "cancel";
-
-    /** Begins the numbers of amounts that the provider did not refund. */
-    private static final String KEPT = CardRefunds.UNREQUESTED + "kept-";
+    static final String CANCEL = RefundKind.CANCELLATION.number("");
 
     /** The actor of a resolution that no operator has made. */
     private static final String SELF = "account";
@@ -147,11 +145,10 @@ final class UnwantedCards {
     }
 
     static String nextSuspension(CardChange change) {
-        return KEPT
-                + (change.refunds().stream()
-                                .filter(refund -> refund.refundNo().startsWith(KEPT))
-                                .count()
-                        + 1);
+        long earlier = change.refunds().stream()
+                .filter(refund -> refund.kind() == RefundKind.KEPT)
+                .count();
+        return RefundKind.KEPT.number(String.valueOf(earlier + 1));
     }
 
     static long suspended(CardChange change) {

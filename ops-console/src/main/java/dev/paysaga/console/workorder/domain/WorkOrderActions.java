@@ -1,5 +1,6 @@
 package dev.paysaga.console.workorder.domain;
 
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.WorkOrderKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +127,7 @@ public final class WorkOrderActions {
             return code.endsWith("_PROPOSED") ? List.of() : List.of(WRITE_OFF);
         }
         // What a card's provider could not refund has no wallet to go to.
-        boolean isCard = refundNo != null && refundNo.startsWith("~kept-");
+        boolean isCard = refundNo != null && RefundKind.of(refundNo) == RefundKind.KEPT;
         return kind == WorkOrderKind.REFUND_SUSPENDED && isCard ? UNREFUNDED_CARD : options(kind);
     }
 

@@ -1,7 +1,7 @@
 package dev.paysaga.order.domain.request;
 
+import dev.paysaga.order.domain.Capture;
 import dev.paysaga.order.domain.CaptureTerms;
-import dev.paysaga.order.domain.Refund;
 import dev.paysaga.saga.Names;
 import dev.paysaga.saga.openapi.Text;
 import java.util.ArrayList;
@@ -50,8 +50,8 @@ public record CaptureRequest(
     public Validation<CaptureTerms> validate() {
         var check = new Validator();
         String number = check.number("captureNo", captureNo);
-        if (number.startsWith(Refund.RESERVED_PREFIX)) {
-            check.reject("captureNo", "must not begin with " + Refund.RESERVED_PREFIX);
+        if (number.startsWith(Capture.RESERVED_PREFIX)) {
+            check.reject("captureNo", "must not begin with " + Capture.RESERVED_PREFIX);
         }
         if (amount != null) {
             check.atLeast(0, "amount", amount);
