@@ -173,8 +173,8 @@ public final class OrderService {
                 merchantId,
                 "RefundOrder/" + terms.refundNo(),
                 Cause.of("RefundOrder", actor),
-                order -> alreadyReturned == null && actor.kind() == Actor.Kind.OPERATOR
-                        ? RefundReactions.requestByOperator(terms, order)
+                order -> actor.kind() == Actor.Kind.OPERATOR
+                        ? RefundReactions.requestByOperator(terms, alreadyReturned, order)
                         : RefundReactions.request(terms, alreadyReturned, order));
     }
 

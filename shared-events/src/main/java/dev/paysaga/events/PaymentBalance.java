@@ -9,9 +9,8 @@ package dev.paysaga.events;
  * @param pending the refunds without an outcome
  * @param chargedBack what disputes and returned debits have taken and not reinstated
  * @param paidElsewhere what an operator has recorded as paid to the payer in another way
- * @param promised what was {@link #granted} when a refund last failed. Later refunds count as its replacement, so a failed refund is
- *     owed once, however often it is tried
- * @param unintended what a refund paid after it had been given up and replaced or waived
+ * @param promised all new returns less what staff have waived; 0 until a failed refund has left a debt
+ * @param unintended what refunds and payments elsewhere have paid beyond that
  */
 public record PaymentBalance(
         boolean canceled,

@@ -18,6 +18,26 @@ final class PaymentOperations implements Operations {
 
     private PaymentOperations() {}
 
+    /**
+     * A decision about debts chooses its refund, which the resolved work order then has. A decision about other refunds must not pass as
+     * a repetition of that one.
+     */
+    @Override
+    public Optional<String> contradiction(Decision decision, Question question, @Nullable String refundNo) {
+        String chosen = decision.refundNo();
+        boolean unclear = question.kind().equals(WorkOrderKind.REFUND_UNCLEAR.name());
+        if (!unclear && !question.kind().equals(WorkOrderKind.REFUND_OWED.name())) {
+            return Operations.super.contradiction(decision, question, refundNo);
+        }
+        if (refundNo != null && !refundNo.equals(chosen) && !(unclear && chosen == null)) {
+            return Optional.of("it was decided for refund " + refundNo + ". Read the order's open work order");
+        }
+        if (decision.amount() instanceof Long amount && (!unclear || amount < 1)) {
+            return Optional.of(unclear ? "the amount must be at least 1" : "it takes no amount, only a refundNo");
+        }
+        return Optional.empty();
+    }
+
     @Override
     public Optional<SpecificRecord> parked(Parked event) {
         return Optional.of(new EventParked(

@@ -203,16 +203,13 @@ final class AccountRole extends ServiceRole {
     }
 
     static ResolveWorkOrder command(AccountWorkOrder item, String action) {
+        return command(item, action, item.refundNo(), item.suspended());
+    }
+
+    static ResolveWorkOrder command(
+            AccountWorkOrder item, String action, @Nullable String refundNo, @Nullable Long amount) {
         return new ResolveWorkOrder(
-                item.id(),
-                item.orderId(),
-                SampleData.MERCHANT,
-                action,
-                item.refundNo(),
-                item.suspended(),
-                "someone",
-                null,
-                null);
+                item.id(), item.orderId(), SampleData.MERCHANT, action, refundNo, amount, "someone", null, null);
     }
 
     /** An operator posts that an account has one cent too much. */

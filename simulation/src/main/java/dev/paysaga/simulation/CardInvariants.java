@@ -146,7 +146,8 @@ final class CardInvariants {
     private static @Nullable String unknownIsReported(Saga saga) {
         long open = calls(saga).stream().filter(CardCall::open).count();
         long reported = saga.money().workOrders().values().stream()
-                .filter(item -> item.isOpen() && item.suspended() == 0)
+                .filter(item ->
+                        item.isOpen() && item.suspended() == 0 && item.kind() != AccountWorkOrder.Kind.REFUND_UNCLEAR)
                 .filter(item -> PayerInvariants.owedToPayer(item) == 0)
                 .count();
         return open == reported || saga.refundIsHeld() || saga.isProcessing()

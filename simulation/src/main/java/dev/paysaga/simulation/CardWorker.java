@@ -83,9 +83,10 @@ class CardWorker {
 
     /** Drops what no decision reads: sends beyond the second, and the history of settled calls. */
     static CardCall reduced(CardCall call) {
+        boolean sentRefund = call.kind() == CardCall.Kind.REFUND && call.sends() > 0;
         return call.open()
                 ? with(call, call.plannedAt(), call.state(), Math.min(2, call.sends()), call.firstSentAt())
-                : with(call, NOW, CardCall.State.SUPERSEDED, 0, null);
+                : with(call, NOW, CardCall.State.SUPERSEDED, sentRefund ? 1 : 0, null);
     }
 
     static CardCall due(CardCall call) {
@@ -131,7 +132,7 @@ class CardWorker {
                 call.open(),
                 sends,
                 firstSent,
-                call.keySpent() && sends > 0,
+                call.keySpent() && sends > 0 && call.open(),
                 call.refusal(),
                 call.reported(),
                 call.trace());

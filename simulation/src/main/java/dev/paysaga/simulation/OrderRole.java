@@ -149,11 +149,22 @@ final class OrderRole extends ServiceRole {
     /**
      * Staff refund the claim, as long as the order shows no money going back.
      */
-    static @Nullable Step refundInConsole(Object local, BiFunction<RefundTerms, Order, Outcome> request) {
+    static @Nullable Step refundInConsole(
+            Object local, boolean stating, BiFunction<RefundTerms, Order, Outcome> request) {
         return order(local)
                 .filter(order ->
                         order.balance().returning() == 0 && order.refunds().size() < 2)
-                .map(order -> request.apply(claim("console-" + (order.refunds().size() + 1)), order))
+                .map(order -> request.apply(
+                        new RefundTerms(
+                                Meant.number(
+                                        (stating ? "stating-" : "console-")
+                                                + (order.refunds().size() + 1),
+                                        SampleData.FOR_CLAIM),
+                                SampleData.CLAIM,
+                                null,
+                                List.of(),
+                                stating ? Returns.replaces(SampleData.FOR_CLAIM, order) : null),
+                        order))
                 .map(OrderRole::accepted)
                 .orElse(null);
     }
@@ -164,7 +175,7 @@ final class OrderRole extends ServiceRole {
                 SampleData.ORDER,
                 SampleData.MERCHANT,
                 null,
-                new RefundRequest("proposed", SampleData.CLAIM, null, null));
+                new RefundRequest(Meant.number("proposed", SampleData.FOR_CLAIM), SampleData.CLAIM, null, null));
         var proposed = new ProposedChange(change, 0, 0L);
         return order(local)
                 .filter(order -> !isOutdated.test(proposed, order))
@@ -176,16 +187,13 @@ final class OrderRole extends ServiceRole {
     /** The shop's program repeats the refund that a restore has lost. */
     static @Nullable Step repeatLostRefund(Object local) {
         return order(local)
-                .map(order -> RefundReactions.request(claim(SampleData.LOST_REFUND), order))
+                .map(order -> RefundReactions.request(
+                        new RefundTerms(SampleData.LOST_REFUND, SampleData.CLAIM, null, List.of()), order))
                 .map(OrderRole::accepted)
                 .orElse(null);
     }
 
-    private static RefundTerms claim(String refundNo) {
-        return new RefundTerms(refundNo, SampleData.CLAIM, null, List.of());
-    }
-
-    private static @Nullable Step accepted(Outcome outcome) {
+    static @Nullable Step accepted(Outcome outcome) {
         return outcome instanceof Outcome.Accepted accepted ? step(accepted.decision()) : null;
     }
 
@@ -204,7 +212,8 @@ final class OrderRole extends ServiceRole {
                         refund.reversed(),
                         refund.providerReason(),
                         refund.reported(),
-                        refund.mostReturned()))
+                        refund.mostReturned(),
+                        refund.byOperator()))
                 .toList();
         return new Order(
                 order.orderId(),

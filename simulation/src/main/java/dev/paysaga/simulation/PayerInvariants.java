@@ -6,15 +6,13 @@ import static dev.paysaga.simulation.CardInvariants.books;
 import static dev.paysaga.simulation.PaymentInvariants.each;
 import static dev.paysaga.simulation.PaymentInvariants.eachAtRest;
 
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.PayerBalance;
-import dev.paysaga.events.RefundKind;
 import dev.paysaga.explorer.Invariant;
+import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
-import dev.paysaga.order.domain.Refund;
+import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.simulation.PaymentInvariants.Saga;
 import dev.paysaga.simulation.ProviderBooks.Stage;
 import java.util.List;
@@ -30,12 +28,12 @@ final class PayerInvariants {
 
     private PayerInvariants() {}
 
-    /** @param oneClaim whether all refunds are meant for one {@link SampleData#CLAIM} */
-    static List<Invariant> all(boolean oneClaim) {
+    /** @param returns null in a world without them */
+    static List<Invariant> all(@Nullable Returns returns) {
         return List.of(
                 always(
-                        "no refund or decision overpays",
-                        each(saga -> pocket(saga).overpaid())),
+                        "no refund or decision overpays, and no due refund is refused",
+                        each(saga -> pocket(saga).wrong())),
                 always(
                         "one order number takes money once",
                         each(saga -> saga.money().provider().lost() instanceof LostPage lost
@@ -52,8 +50,11 @@ final class PayerInvariants {
                                 : null)),
                 atRest(
                         "the payer has paid what is due, or one work order shows the difference",
-                        eachAtRest(saga -> isShown(saga, oneClaim))),
-                atRest("the order shows the payer's balance", eachAtRest(saga -> shopSees(saga, oneClaim))));
+                        eachAtRest(PayerInvariants::isShown)),
+                atRest("the order shows the payer's balance", eachAtRest(PayerInvariants::shopSees)),
+                atRest(
+                        "the retry of what is due is accepted",
+                        eachAtRest(saga -> returns == null ? null : acceptsRetries(saga))));
     }
 
     /** The debt that a work order shows; negative if the payer owes it, and 0 if it is about none. */
@@ -68,8 +69,8 @@ final class PayerInvariants {
         };
     }
 
-    private static @Nullable String isShown(Saga saga, boolean oneClaim) {
-        if (!(difference(saga, oneClaim) instanceof Long owed)) {
+    private static @Nullable String isShown(Saga saga) {
+        if (!(difference(saga) instanceof Long owed)) {
             return null;
         }
         List<Long> shown = saga.money().workOrders().values().stream()
@@ -83,8 +84,8 @@ final class PayerInvariants {
         return fits ? null : "owed to the payer " + owed + ", work orders " + shown;
     }
 
-    private static @Nullable String shopSees(Saga saga, boolean oneClaim) {
-        if (!(difference(saga, oneClaim) instanceof Long owed)) {
+    private static @Nullable String shopSees(Saga saga) {
+        if (!(difference(saga) instanceof Long owed)) {
             return null;
         }
         long taken = books(saga).captured();
@@ -93,48 +94,50 @@ final class PayerInvariants {
         return shown.equals(real) ? null : "it shows " + shown + " instead of " + real;
     }
 
-    /** What the payer has paid beyond what is due; null while that is open, or if the requests leave it unclear. */
-    private static @Nullable Long difference(Saga saga, boolean oneClaim) {
+    /** A program without alreadyReturned is refused after a payment elsewhere, as in release 0.5.0. */
+    private static @Nullable String acceptsRetries(Saga saga) {
+        if (difference(saga) == null || !saga.status().isPaid()) {
+            return null;
+        }
+        Order order = saga.order().orElseThrow();
+        Entitlement due = entitlement(saga);
+        for (String item : due.items()) {
+            long lacks = Math.min(due.lacks(item), outOfPocket(saga));
+            for (Returns.Sender sender : lacks > 0 ? List.of(Returns.Sender.values()) : List.<Returns.Sender>of()) {
+                boolean mustAcknowledge = pocket(saga).paidElsewhere() > 0
+                        && (sender == Returns.Sender.SHOP || sender == Returns.Sender.OPERATOR);
+                if (!mustAcknowledge
+                        && sender.request(List.of(Meant.whole(item, lacks)), order)
+                                instanceof Outcome.Refused refused) {
+                    return refused.detail();
+                }
+            }
+        }
+        return null;
+    }
+
+    /**
+     * What the payer has paid beyond what is due. It is null only while a person has a work order to decide first, or the order waits, which
+     * "an order at rest is settled or has a work order" judges. Every way of deciding leads to a state with a verdict.
+     */
+    private static @Nullable Long difference(Saga saga) {
         boolean undecided = !saga.isTerminal()
                 || saga.world().wasSkipped(saga.number())
-                || Stream.of(Kind.REFUND_UNKNOWN, Kind.PROVIDER_MISMATCH)
+                || Stream.of(Kind.REFUND_UNKNOWN, Kind.PROVIDER_MISMATCH, Kind.REFUND_UNCLEAR)
                         .anyMatch(kind -> saga.money().firstOpen(kind).isPresent());
         if (undecided) {
             return null;
         }
-        Long granted =
-                saga.status() == OrderStatus.CANCELED ? Long.valueOf(books(saga).captured()) : granted(saga, oneClaim);
-        return granted == null
-                ? null
-                : Long.valueOf(outOfPocket(saga) - (books(saga).captured() - granted));
+        long taken = books(saga).captured();
+        return outOfPocket(saga)
+                - taken
+                + (saga.status() == OrderStatus.CANCELED
+                        ? taken
+                        : entitlement(saga).granted());
     }
 
-    /** What the shop of a paid order meant to give back. Of several refunds with a failure, only the shop knows which replace others. */
-    private static @Nullable Long granted(Saga saga, boolean oneClaim) {
-        List<Long> asked = Stream.concat(
-                        saga.refunds().stream()
-                                .filter(refund -> RefundKind.of(refund.refundNo()) == RefundKind.REQUESTED)
-                                .map(Refund::amount),
-                        books(saga).refunds().stream()
-                                .filter(made -> made.callId() == null
-                                        || SampleData.LOST_REFUND.equals(made.refundNo())
-                                                && saga.order()
-                                                        .orElseThrow()
-                                                        .refund(SampleData.LOST_REFUND)
-                                                        .isEmpty())
-                                .map(Snapshot.Refund::amount))
-                .toList();
-        long sum = asked.stream().mapToLong(Long::longValue).sum();
-        long waived = pocket(saga).waived();
-        if (asked.size() <= 1) {
-            return sum - waived;
-        }
-        if (oneClaim) {
-            return waived == 0 ? Long.valueOf(SampleData.CLAIM) : null;
-        }
-        boolean allPaid = sum == books(saga).refunded(RefundStatus.SUCCEEDED)
-                && saga.refunds().stream().allMatch(refund -> refund.status().isClaimed());
-        return allPaid ? Long.valueOf(sum) : null;
+    private static Entitlement entitlement(Saga saga) {
+        return new Entitlement(saga.payment(), books(saga), pocket(saga));
     }
 
     private static long outOfPocket(Saga saga) {

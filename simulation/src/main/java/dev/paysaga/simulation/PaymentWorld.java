@@ -97,6 +97,22 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         SECOND_ATTEMPT,
         /** A restore of all services has lost a refund of that claim, and the shop repeats it. */
         LOST_REFUND,
+        /** The payer returns two items of equal price: see {@link Returns}. The world's refunds include those of the dashboard. */
+        EQUAL_RETURNS,
+        UNEQUAL_RETURNS,
+        /** The two items are the whole order. */
+        ALL_RETURNED,
+        /** This option and the next three are the {@link Returns.Sender}s. With CLAIM, STATING applies to the console. */
+        RELEASED_SHOP,
+        COPYING_SHOP,
+        OPERATOR,
+        STATING,
+        /** A retry can be for a part of an item, or for both items. */
+        ODD_RETRIES,
+        /** Refunds succeed at once, and can fail later. That takes fewer states than FAILING_REFUNDS. */
+        LATE_FAILURES,
+        /** Events arrive at once: see {@link PromptDelivery}. For one order, without faults of Kafka. */
+        PROMPT,
         /** A restore of all services may have lost a page with the order's number. */
         LOST_PAGE,
         /** Every callback is lost, and the provider's list of changes is not read. */
@@ -281,7 +297,7 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         invariants().forEach(world::invariant);
         (has(Option.REFERENCE) ? attemptCommands(attempts) : commands())
                 .stream().map(replacedCommand).forEach(world::command);
-        return world.build();
+        return has(Option.PROMPT) ? PromptDelivery.of(world.build()) : world.build();
     }
 
     private List<Invariant> invariants() {
@@ -289,7 +305,7 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         var all = new ArrayList<>(
                 mixed ? PaymentInvariants.all(units, List.of()) : PaymentInvariants.all(units, has(Option.CARD)));
         if (has(Option.CARD) && !mixed) {
-            all.addAll(PayerInvariants.all(has(Option.CLAIM)));
+            all.addAll(PayerInvariants.all(Returns.of(this)));
         }
         boolean processing = has(Option.DEBIT) || has(Option.SLOW_HOLD);
         if (processing && !mixed) {
@@ -322,13 +338,15 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
     }
 
     private Terms terms(String number, boolean byCard, @Nullable String reference) {
-        List<OrderLine> lines = has(Option.FREE)
-                ? SampleData.FREE_TEA
-                : has(Option.NO_STOCK)
-                        ? SampleData.DOWNLOAD
-                        : has(Option.TWO_PRICES)
-                                ? SampleData.TWO_TEAS_FOR_ONE
-                                : has(Option.BASKET) ? SampleData.BASKET : SampleData.ONE_TEA.lines();
+        List<OrderLine> lines = Returns.of(this) instanceof Returns returns
+                ? returns.lines()
+                : has(Option.FREE)
+                        ? SampleData.FREE_TEA
+                        : has(Option.NO_STOCK)
+                                ? SampleData.DOWNLOAD
+                                : has(Option.TWO_PRICES)
+                                        ? SampleData.TWO_TEAS_FOR_ONE
+                                        : has(Option.BASKET) ? SampleData.BASKET : SampleData.ONE_TEA.lines();
         String capture = has(Option.MANUAL_CAPTURE) ? CardTerms.MANUAL : CardTerms.AUTOMATIC;
         String method = has(Option.CHECKOUT) ? CardTerms.CHECKOUT : CardTerms.CARD;
         CardTerms card = byCard ? new CardTerms(method, "https://shop.example", capture, null) : null;
@@ -394,7 +412,11 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         if (has(Option.CARD)) {
             cardCommands(commands);
         }
-        refundCommands(commands);
+        if (Returns.of(this) instanceof Returns returns) {
+            commands.addAll(returns.commands(this));
+        } else {
+            refundCommands(commands);
+        }
         blockCommands(commands);
         if (has(Option.ADJUST)) {
             adjustments(commands, "the payer's surplus", SampleData.PAYER_SURPLUS);
@@ -414,7 +436,10 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
                     OrderRole.NAME,
                     attempts(),
                     OUTSIDE,
-                    (local, shared) -> OrderRole.refundInConsole(local, RefundReactions::requestByOperator)));
+                    (local, shared) -> OrderRole.refundInConsole(
+                            local,
+                            has(Option.STATING),
+                            (terms, now) -> RefundReactions.requestByOperator(terms, null, now))));
             commands.add(command(
                     "a proposed refund is approved",
                     OrderRole.NAME,

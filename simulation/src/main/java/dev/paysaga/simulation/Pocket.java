@@ -1,5 +1,9 @@
 package dev.paysaga.simulation;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,35 +11,53 @@ import org.jspecify.annotations.Nullable;
  *
  * @param paidElsewhere what staff have paid the payer in another way
  * @param waived what staff have decided no longer to owe
+ * @param settled both, by the item that they were meant for
+ * @param vouchers the items of which staff have waived something
  * @param accepted the last debt of the payer that staff have accepted
- * @param overpaid the first refund or decision that paid too much by the books at that moment; null if there was none
+ * @param declined the requests that grant nothing, because they exceeded the payment or their own condition
+ * @param wrong the first refund, refusal or decision that was wrong by the books at that moment; null if there was none
  */
 record Pocket(
         long paidElsewhere,
         long waived,
+        Map<String, Long> settled,
+        Set<String> vouchers,
         long accepted,
-        @Nullable String overpaid) {
+        Set<String> declined,
+        @Nullable String wrong) {
 
-    static final Pocket EMPTY = new Pocket(0, 0, 0, null);
+    static final Pocket EMPTY = new Pocket(0, 0, Map.of(), Set.of(), 0, Set.of(), null);
 
-    /** @param most what the payer should get back at most */
-    Pocket checked(String what, long amount, ProviderBooks books, long most) {
-        long back = books.returning() + paidElsewhere;
-        return overpaid != null || back + amount <= most
+    /** @param verdict null if the step was right */
+    Pocket judged(@Nullable String verdict) {
+        return wrong != null || verdict == null
                 ? this
-                : new Pocket(
-                        paidElsewhere,
-                        waived,
-                        accepted,
-                        what + " " + amount + " after " + back + " of " + most + " went back");
+                : new Pocket(paidElsewhere, waived, settled, vouchers, accepted, declined, verdict);
     }
 
-    Pocket paid(long amount) {
-        return new Pocket(paidElsewhere + amount, waived, accepted, overpaid);
+    Pocket declining(String refundNo) {
+        var all = new HashSet<>(declined);
+        all.add(refundNo);
+        return new Pocket(paidElsewhere, waived, settled, vouchers, accepted, Set.copyOf(all), wrong);
     }
 
-    /** @param owedToPayer as the work order showed it */
-    Pocket writtenOff(long owedToPayer) {
-        return new Pocket(paidElsewhere, waived + Math.max(0, owedToPayer), Math.min(0, owedToPayer), overpaid);
+    Pocket paid(long amount, Map<String, Long> byItem) {
+        return new Pocket(paidElsewhere + amount, waived, plus(byItem), vouchers, accepted, declined, wrong);
+    }
+
+    Pocket waiving(long amount, Map<String, Long> byItem) {
+        var items = new HashSet<>(vouchers);
+        items.addAll(byItem.keySet());
+        return new Pocket(paidElsewhere, waived + amount, plus(byItem), Set.copyOf(items), 0, declined, wrong);
+    }
+
+    Pocket accepting(long owedToPayer) {
+        return new Pocket(paidElsewhere, waived, settled, vouchers, owedToPayer, declined, wrong);
+    }
+
+    private Map<String, Long> plus(Map<String, Long> byItem) {
+        var all = new HashMap<>(settled);
+        byItem.forEach((item, amount) -> all.merge(item, amount, Long::sum));
+        return Map.copyOf(all);
     }
 }

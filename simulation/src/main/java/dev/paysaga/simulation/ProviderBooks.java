@@ -104,8 +104,20 @@ record ProviderBooks(
 
     @Nullable
     ProviderBooks refund(long amount, @Nullable UUID key, @Nullable String refundNo, RefundStatus status) {
+        List<Meant> parts = refundNo == null ? List.of() : Meant.by(refundNo, amount);
+        return refund(Meant.number("re_" + refunds.size(), parts), amount, key, refundNo, status);
+    }
+
+    /** @param parts what it is meant for; empty for one cent that is a return of its own */
+    @Nullable
+    ProviderBooks refundInDashboard(List<Meant> parts, RefundStatus status) {
+        return refund(Meant.number("re_" + refunds.size(), parts), Math.max(1, Meant.sum(parts)), null, null, status);
+    }
+
+    private @Nullable ProviderBooks refund(
+            String id, long amount, @Nullable UUID key, @Nullable String refundNo, RefundStatus status) {
         var all = new ArrayList<>(refunds);
-        all.add(new Refund("re_" + refunds.size(), key, amount, status, null, null, null, null, refundNo));
+        all.add(new Refund(id, key, amount, status, null, null, null, null, refundNo));
         long left = method == Method.DEBIT ? captured - refunded(RefundStatus.SUCCEEDED) : net();
         return method == Method.NO_REFUNDS || amount > left - refunded(RefundStatus.PENDING)
                 ? null
@@ -115,7 +127,17 @@ record ProviderBooks(
     /** Changes the oldest refund in a status. */
     @Nullable
     ProviderBooks changeRefund(RefundStatus from, RefundStatus to) {
-        for (Refund old : refunds) {
+        return changeRefund(refunds, from, to);
+    }
+
+    /** A retry can fail before the refunds of other items. */
+    @Nullable
+    ProviderBooks failNewestRefund() {
+        return changeRefund(refunds.reversed(), RefundStatus.SUCCEEDED, RefundStatus.FAILED);
+    }
+
+    private @Nullable ProviderBooks changeRefund(List<Refund> candidates, RefundStatus from, RefundStatus to) {
+        for (Refund old : candidates) {
             if (old.status() == from) {
                 var all = new ArrayList<>(refunds);
                 all.set(

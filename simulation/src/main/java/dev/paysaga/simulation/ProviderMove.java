@@ -15,6 +15,7 @@ import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.CaptureFailed;
+import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.explorer.Step;
 import dev.paysaga.saga.EventIds;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -60,7 +62,6 @@ final class ProviderMove {
     }
 
     private final CardWorker worker;
-    private final boolean oneClaim;
     private final Money before;
     private final List<Object> events = new ArrayList<>();
     private final Map<UUID, Outcome> responses;
@@ -73,9 +74,7 @@ final class ProviderMove {
     private @Nullable ProviderCall sending;
     private @Nullable Snapshot paused;
 
-    /** @param oneClaim whether all refunds are meant for one {@link SampleData#CLAIM} */
-    ProviderMove(CardWorker worker, boolean oneClaim, Money money, Bank bank) {
-        this.oneClaim = oneClaim;
+    ProviderMove(CardWorker worker, Money money, Bank bank) {
         this.worker = worker;
         this.before = money;
         this.money = money;
@@ -95,7 +94,7 @@ final class ProviderMove {
         if (sending != null || callIndex > 0 && card().calls().stream().noneMatch(CardCall::open)) {
             return false;
         }
-        Snapshot shown = books.snapshot(SampleData.PRICE);
+        Snapshot shown = books.snapshot(price());
         if ((!hints || shown.withoutPayer().equals(card().snapshot()))
                 && worker.waitOf(money.payment()) == CardWait.NOTHING
                 && money.workOrders().values().stream().allMatch(AccountWorkOrder::isOpen)) {
@@ -109,7 +108,7 @@ final class ProviderMove {
         }
         LostNumber number = worker.number(before.provider().lost());
         commit(CardCalls.on(number, money.payment(), bank.accounts()));
-        commit(worker.review(money.payment(), bank.accounts()));
+        review();
         List<CardCall> calls = worker.sendable(money.payment(), bank.accounts()).stream()
                 .filter(call -> !number.delays(call))
                 .toList();
@@ -119,70 +118,133 @@ final class ProviderMove {
         }
         if (sending instanceof ProviderCall.Refund refund
                 && books.refunds().stream().noneMatch(made -> refund.id().equals(made.callId()))) {
-            pocket = pocket.checked("Paysaga sends", refund.amount(), books, mostReturned());
+            pocket = verdicts().sent(calls.get(callIndex));
         }
         return callIndex == 0 || sending != null;
     }
 
-    /** An operator decides about the first open work order of this kind, as it was shown before any inquiry. */
-    boolean decide(Kind kind, String action) {
+    private void review() {
+        List<CardCall> reviewed = card().calls();
+        commit(worker.review(money.payment(), bank.accounts()));
+        for (CardCall call : card().calls()) {
+            if (call.kind() == CardCall.Kind.REFUND
+                    && call.state() == CardCall.State.REFUSED
+                    && !reviewed.contains(call)) {
+                pocket = verdicts().refused(call);
+            }
+        }
+    }
+
+    boolean answer() {
+        AccountWorkOrder question = money.firstOpen(Kind.REFUND_UNCLEAR).orElse(null);
+        if (question == null || sending != null) {
+            return false;
+        }
+        commit(worker.resolve(
+                StaffAnswers.answer(question, money.payment(), pocket), question, money.payment(), bank.accounts()));
+        return true;
+    }
+
+    /** An operator decides about one of several debts. */
+    boolean decideAbout(String item, String action) {
+        Set<String> owed = money.payment().debts().owed().keySet();
+        return owed.size() > 1
+                && owed.stream()
+                                .filter(refundNo -> Meant.isFor(item, refundNo))
+                                .findFirst()
+                                .orElse(null)
+                        instanceof String refundNo
+                && decide(Kind.REFUND_OWED, action, refundNo);
+    }
+
+    /**
+     * An operator decides about the first open work order of this kind, as it was shown before any inquiry.
+     *
+     * @param refundNo the failed refund that the decision is about; null for all
+     */
+    boolean decide(Kind kind, String action, @Nullable String refundNo) {
         AccountWorkOrder shown = money.firstOpen(kind).orElse(null);
         boolean inquires = worker.inquiresBefore(action, kind) && CardCalls.needsSnapshot(money.payment());
-        // While its order waits, an accepted mismatch opens again with a new number, which would make the states
-        // endless.
+        // While its order waits, an accepted mismatch opens again with a new number. The states would be endless.
         boolean again = kind == Kind.PROVIDER_MISMATCH && action.equals("WRITE_OFF") && card().mismatches() > 1;
         if (shown == null || again || inquires && sending != null) {
             return false;
         }
         if (inquires) {
             paused = null;
-            commit(worker.snapshot(books.snapshot(SampleData.PRICE), money.payment(), bank.accounts()));
+            commit(worker.snapshot(books.snapshot(price()), money.payment(), bank.accounts()));
         }
         if (isOpen(shown)) {
+            Pocket after = afterDecision(shown, action, refundNo);
+            ResolveWorkOrder command = refundNo == null
+                    ? AccountRole.command(shown, action)
+                    : AccountRole.command(shown, action, refundNo, null);
             try {
-                commit(worker.resolve(AccountRole.command(shown, action), shown, money.payment(), bank.accounts()));
+                commit(worker.resolve(command, shown, money.payment(), bank.accounts()));
             } catch (ImpossibleTransition refused) {
                 return true;
             }
-            pocket = isOpen(shown) ? pocket : afterDecision(shown, action);
+            pocket = isOpen(shown) ? pocket : after;
         }
         events.removeIf(event -> event instanceof WorkOrderOpened && money.equals(before));
         return true;
     }
 
-    private Pocket afterDecision(AccountWorkOrder shown, String action) {
+    private Pocket afterDecision(AccountWorkOrder shown, String action, @Nullable String refundNo) {
         long owed = PayerInvariants.owedToPayer(shown);
-        if (action.equals("PAY_OUT") && shown.kind() == Kind.CAPTURE_SUSPENDED) {
-            return pocket.checked("the merchant is paid", shown.suspended(), books, books.captured());
+        boolean pays = action.equals("PAY_OUT");
+        if (pays && shown.kind() == Kind.CAPTURE_SUSPENDED) {
+            return pocket.judged(verdicts().excess("the merchant is paid", shown.suspended()));
         }
-        if (action.equals("PAY_OUT")) {
-            return pocket.checked("the payer is paid", owed, books, mostReturned())
-                    .paid(owed);
+        if (owed == 0 || !pays && !action.equals("WRITE_OFF")) {
+            return pocket;
         }
-        return action.equals("WRITE_OFF") && owed != 0 ? pocket.writtenOff(owed) : pocket;
+        if (owed < 0) {
+            return pocket.accepting(owed);
+        }
+        Map<String, Long> listed = money.payment().debts().owed();
+        if (refundNo == null) {
+            return verdicts().settled(owed, listed, pays, true);
+        }
+        long part = listed.getOrDefault(refundNo, 0L);
+        return verdicts().settled(part, Map.of(refundNo, part), pays, false);
+    }
+
+    private RefundVerdicts verdicts() {
+        return new RefundVerdicts(money, books, pocket);
     }
 
     private boolean isOpen(AccountWorkOrder item) {
         return money.workOrders().getOrDefault(item.id(), item).isOpen();
     }
 
-    private long mostReturned() {
-        return oneClaim ? SampleData.CLAIM : books.captured();
+    boolean refundInDashboard(RefundStatus status) {
+        return madeInDashboard() == 0 && changeBooks(now -> now.refundInDashboard(List.of(), status));
     }
 
-    /** Staff see the provider's books. For a claim, they refund only if those show no money going back and none is about to. */
-    boolean refundInDashboard(RefundStatus status, int attempts) {
-        long made = books.refunds().stream()
+    /** Staff see the provider's books. They refund a claim only if those show no money going back and none is about to. */
+    boolean refundClaimInDashboard(RefundStatus status, int attempts) {
+        return madeInDashboard() < attempts
+                && books.returning() + pocket.paidElsewhere() == 0
+                && sending == null
+                && delayed.isEmpty()
+                && unfinished.isEmpty()
+                && changeBooks(now -> now.refundInDashboard(SampleData.FOR_CLAIM, status));
+    }
+
+    /** Staff retry a failed refund, without checking what others have done about it. */
+    boolean retryInDashboard(List<Meant> parts, RefundStatus status, int mostRefunds) {
+        var due = new Entitlement(money.payment(), books, pocket);
+        return madeInDashboard() == 0
+                && due.entries().size() < mostRefunds
+                && parts.stream().allMatch(part -> due.hasFailed(part.item()))
+                && changeBooks(now -> now.refundInDashboard(parts, status));
+    }
+
+    private long madeInDashboard() {
+        return books.refunds().stream()
                 .filter(refund -> refund.callId() == null)
                 .count();
-        boolean wanted = oneClaim
-                ? made < attempts
-                        && books.returning() + pocket.paidElsewhere() == 0
-                        && sending == null
-                        && delayed.isEmpty()
-                        && unfinished.isEmpty()
-                : made == 0;
-        return wanted && changeBooks(now -> now.refund(1, null, null, status));
     }
 
     /** The lost database has refunded the claim. Until then no refund is sent, because the restore has not happened yet. */
@@ -202,8 +264,7 @@ final class ProviderMove {
         if (sending != null || books.stage() != ProviderBooks.Stage.PROCESSING || card().processingSince() != null) {
             return false;
         }
-        commit(CardSnapshots.on(
-                books.snapshot(SampleData.PRICE), money.payment(), bank.accounts(), CardWorker.LAST_MONTH));
+        commit(CardSnapshots.on(books.snapshot(price()), money.payment(), bank.accounts(), CardWorker.LAST_MONTH));
         return true;
     }
 
@@ -211,7 +272,7 @@ final class ProviderMove {
         if (sending != null || !CardCalls.needsSnapshot(money.payment())) {
             return false;
         }
-        paused = books.snapshot(SampleData.PRICE);
+        paused = books.snapshot(price());
         return true;
     }
 
@@ -240,7 +301,7 @@ final class ProviderMove {
                 books.method());
         Snapshot wrong = last.refunds().isEmpty()
                 ? other.snapshot(SampleData.PRICE + 1)
-                : books.with(List.of(), books.disputed()).snapshot(SampleData.PRICE);
+                : books.with(List.of(), books.disputed()).snapshot(price());
         paused = null;
         commit(worker.snapshot(wrong, money.payment(), bank.accounts()));
         return true;
@@ -366,6 +427,10 @@ final class ProviderMove {
         money = (Money) step.local();
         bank = (Bank) step.shared();
         events.addAll(step.events());
+    }
+
+    private long price() {
+        return Objects.requireNonNull(money.payment().terms()).amount();
     }
 
     private Card card() {

@@ -6,6 +6,7 @@ import static dev.paysaga.account.domain.provider.Snapshot.RefundStatus.SUCCEEDE
 import static dev.paysaga.explorer.Command.Origin.OUTSIDE;
 import static dev.paysaga.explorer.Command.Origin.SYSTEM;
 
+import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
 import dev.paysaga.account.domain.provider.Snapshot.ReviewStatus;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.WorkOrderKind;
@@ -57,7 +58,7 @@ final class ProviderRole {
         if (lost) {
             add("a restore loses a refund", SYSTEM, 0, ProviderMove::loseRefund);
         }
-        if (world.refunds() > 1) {
+        if (world.refunds() > 1 && (Returns.of(world) == null || world.faults().provider() > 0)) {
             add("worker takes a turn with its second call", SYSTEM, 0, move -> move.takeTurn(1, hints));
         }
         add("provider responds", SYSTEM, 0, move -> move.send(Delivery.NORMAL));
@@ -66,13 +67,25 @@ final class ProviderRole {
     /** Takes any action that a work order's kind offers, at any time. */
     private void operator() {
         for (Kind kind : Kind.values()) {
-            if (!kind.isDifference()) {
+            if (!kind.isDifference() && kind != Kind.REFUND_UNCLEAR) {
                 for (Action action : WorkOrderKind.valueOf(kind.name()).actions()) {
                     add(
                             "operator resolves " + kind + " with " + action,
                             OUTSIDE,
                             0,
-                            move -> move.decide(kind, action.name()));
+                            move -> move.decide(kind, action.name(), null));
+                }
+            }
+        }
+        add("staff answer REFUND_UNCLEAR", OUTSIDE, 0, ProviderMove::answer);
+        if (Returns.of(world) instanceof Returns returns) {
+            for (Action action : WorkOrderKind.REFUND_OWED.actions()) {
+                for (Meant item : List.of(returns.first(), returns.second())) {
+                    add(
+                            "operator resolves the debt for " + item.item() + " with " + action,
+                            OUTSIDE,
+                            0,
+                            move -> move.decideAbout(item.item(), action.name()));
                 }
             }
         }
@@ -124,14 +137,14 @@ final class ProviderRole {
             change("dashboard captures all", books -> books.capture(SampleData.PRICE, null));
         }
         if (world.has(Option.DASHBOARD_REFUND)) {
-            add("dashboard refunds 1", OUTSIDE, 0, move -> move.refundInDashboard(SUCCEEDED, world.attempts()));
+            dashboard("dashboard refunds", SUCCEEDED);
         }
         if (world.has(Option.PENDING_IN_DASHBOARD)) {
-            add(
-                    "dashboard begins a refund of 1",
-                    OUTSIDE,
-                    0,
-                    move -> move.refundInDashboard(PENDING, world.attempts()));
+            dashboard("dashboard begins a refund of", PENDING);
+        }
+        if (world.has(Option.LATE_FAILURES)) {
+            change("the oldest refund fails late", books -> books.changeRefund(SUCCEEDED, FAILED));
+            change("the newest refund fails late", ProviderBooks::failNewestRefund);
         }
         if (world.has(Option.FAILING_REFUNDS)) {
             add("provider leaves the refund pending", OUTSIDE, 0, move -> move.send(Delivery.REFUND_PENDING));
@@ -150,6 +163,22 @@ final class ProviderRole {
         if (world.has(Option.DISPUTE)) {
             change("payer disputes the charge", ProviderBooks::dispute);
             change("the dispute is won", ProviderBooks::winDispute);
+        }
+    }
+
+    private void dashboard(String name, RefundStatus status) {
+        if (Returns.of(world) instanceof Returns returns) {
+            for (List<Meant> parts : returns.wishes(world)) {
+                add(
+                        Meant.number(name, parts),
+                        OUTSIDE,
+                        0,
+                        move -> move.retryInDashboard(parts, status, world.refunds()));
+            }
+        } else if (world.has(Option.CLAIM)) {
+            add(name + " 1", OUTSIDE, 0, move -> move.refundClaimInDashboard(status, world.attempts()));
+        } else {
+            add(name + " 1", OUTSIDE, 0, move -> move.refundInDashboard(status));
         }
     }
 
@@ -193,7 +222,7 @@ final class ProviderRole {
             if (money.payment().card() == null || used > world.faults().provider()) {
                 return null;
             }
-            var move = new ProviderMove(worker, world.has(Option.CLAIM), money, (Bank) shared);
+            var move = new ProviderMove(worker, money, (Bank) shared);
             return action.test(move) ? move.step(used) : null;
         }));
     }

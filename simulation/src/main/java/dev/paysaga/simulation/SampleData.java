@@ -34,7 +34,9 @@ final class SampleData {
     /** What the shop means to give back, once, in the worlds with a claim. */
     static final long CLAIM = 1;
 
-    static final String LOST_REFUND = "lost";
+    static final List<Meant> FOR_CLAIM = List.of(Meant.whole("a", CLAIM));
+
+    static final String LOST_REFUND = Meant.number("lost", FOR_CLAIM);
 
     static final Terms ONE_TEA =
             new Terms(MERCHANT, "1", PAYER, EUR, PRICE, List.of(new OrderLine(TEA, 1L, PRICE)), null);

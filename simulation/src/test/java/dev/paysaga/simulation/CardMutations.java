@@ -196,6 +196,7 @@ final class CardMutations {
                 c.promises(),
                 c.published(),
                 c.debt(),
+                c.purposes(),
                 c.calls()));
     }
 }

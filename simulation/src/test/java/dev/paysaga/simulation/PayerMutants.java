@@ -6,6 +6,9 @@ import static dev.paysaga.simulation.CardMutations.refunds;
 import static dev.paysaga.simulation.CardMutations.review;
 import static dev.paysaga.simulation.CardMutations.snapshot;
 import static dev.paysaga.simulation.CardMutations.worker;
+import static dev.paysaga.simulation.FailedRefundsTest.SECOND_ITEM;
+import static dev.paysaga.simulation.FailedRefundsTest.SHOP_AND_CONSOLE;
+import static dev.paysaga.simulation.FailedRefundsTest.SHOP_AND_OPERATOR;
 import static dev.paysaga.simulation.PayerSideTest.BLOCKED_AND_RETURNED;
 import static dev.paysaga.simulation.PayerSideTest.CANCELED_AND_CAPTURED;
 import static dev.paysaga.simulation.PayerSideTest.ONE_CLAIM;
@@ -24,9 +27,13 @@ import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalanceChanged;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.order.domain.RefundReactions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +48,7 @@ final class PayerMutants {
                 unchanged("an operator's refund is not sent after a repayment that the order did not show", ONE_CLAIM)
                         .andCommand(
                                 "staff refund in the console",
-                                (local, shared) -> OrderRole.refundInConsole(local, RefundReactions::request)),
+                                (local, shared) -> OrderRole.refundInConsole(local, false, RefundReactions::request)),
                 unchanged("a proposal is void once money has gone back", ONE_CLAIM)
                         .andCommand(
                                 "a proposed refund is approved",
@@ -54,6 +61,27 @@ final class PayerMutants {
                         "the refund of a canceled order has the amount that is still kept",
                         CANCELED_AND_CAPTURED,
                         CardMutations::nothing),
+                requested(
+                        "the refund of a second item leaves the debt for the first",
+                        SECOND_ITEM,
+                        (request, payment) -> {
+                            var replaces = new HashMap<>(payment.debts().owed());
+                            replaces.replaceAll((refundNo, owed) -> Math.min(owed, request.getAmount()));
+                            request.setReplaces(replaces);
+                        }),
+                requested(
+                        "an unstated refund after a failure may be its retry",
+                        SECOND_ITEM,
+                        (request, payment) -> request.setReplaces(Map.of())),
+                requested("a debt that was made good is remembered", SHOP_AND_CONSOLE, (request, payment) -> {
+                    if (payment.debts().owed().isEmpty()) {
+                        request.setReplaces(Map.of());
+                    }
+                }),
+                requested(
+                        "an operator's retry does not count as the shop's own",
+                        SHOP_AND_OPERATOR,
+                        (request, payment) -> request.setByOperator(null)),
                 dropping("a failed refund gets a work order", ONE_CLAIM, AccountWorkOrder.class::isInstance),
                 dropping(
                         "the work order about a debt closes with the debt",
@@ -120,6 +148,19 @@ final class PayerMutants {
         return Mutant.with(safeguard, world, UnaryOperator.identity());
     }
 
+    /** Account-service reads each refund request with this change. */
+    private static Mutant requested(
+            String safeguard, PaymentWorld world, BiConsumer<RefundRequested.Builder, Payment> misread) {
+        return Mutant.without(safeguard, world, AccountRole.NAME, (event, local, shared, real) -> {
+            if (!(event instanceof RefundRequested request)) {
+                return null;
+            }
+            RefundRequested.Builder copy = RefundRequested.newBuilder(request);
+            misread.accept(copy, ((AccountRole.Money) local).payment());
+            return real.react(copy.build(), local, shared);
+        });
+    }
+
     private static Mutant number(String safeguard, Function<@Nullable LostNumber, @Nullable LostNumber> misread) {
         return worker(safeguard, PAGE_LOST, new CardWorker() {
             @Override
@@ -160,6 +201,7 @@ final class PayerMutants {
                 c.promises(),
                 c.published(),
                 c.debt(),
+                c.purposes(),
                 c.calls());
     }
 }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
@@ -41,11 +42,12 @@ public final class CardStore {
             insert into card_payments ({columns}) select * from unnest({arrays})
             on conflict (order_id) do update
             set card = excluded.card, inquire_first = excluded.inquire_first, capture_before = excluded.capture_before,
-                disputed = excluded.disputed, shown = excluded.shown
+                disputed = excluded.disputed, shown = excluded.shown, purposes = excluded.purposes
             """)
             .uuid("order_id", Payment::orderId)
             .uuid("provider_account_id", row -> row.requireCard().providerAccountId())
             .jsonb("card", row -> json(row.requireCard()))
+            .jsonb("purposes", row -> json(row.requireCard().purposes()))
             .text(
                     "inquire_first",
                     row -> CardCalls.needsSnapshot(row) ? row.requireCard().pageReference() : null)
@@ -104,6 +106,15 @@ public final class CardStore {
         return json.remove(card.unusedParts()).toString();
     }
 
+    private static @Nullable String json(Card.Purposes purposes) {
+        return purposes.equals(Card.Purposes.NONE) ? null : JSON.writeValueAsString(purposes);
+    }
+
+    private static Card card(String json, @Nullable String purposes) {
+        Card card = JSON.readValue(json, Card.class);
+        return purposes == null ? card : card.with(JSON.readValue(purposes, Card.Purposes.class), List.of());
+    }
+
     /** The orders to which one of the provider's ids belongs. */
     List<UUID> ordersOf(String reference) {
         return jdbc.query(
@@ -146,14 +157,15 @@ public final class CardStore {
             trip.query(
                     row -> {
                         UUID id = row.getObject(1, UUID.class);
-                        String json = row.getString("card");
-                        cards.computeIfAbsent(id, any -> JSON.readValue(json, Card.class));
+                        if (!cards.containsKey(id)) {
+                            cards.put(id, card(row.getString("card"), row.getString("purposes")));
+                        }
                         if (row.getObject("call_id") != null) {
                             calls.computeIfAbsent(id, any -> new ArrayList<>()).add(call(row));
                         }
                     },
                     """
-                    select order_id, p.card, c.* from card_payments p left join provider_calls c using (order_id)
+                    select order_id, p.card, p.purposes, c.* from card_payments p left join provider_calls c using (order_id)
                     where order_id = any(?) order by c.position
                     """,
                     (Object) orderIds.toArray(UUID[]::new));

@@ -3,7 +3,8 @@ package dev.paysaga.account.payment;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Payment;
-import dev.paysaga.account.payment.domain.PaymentRefund;
+import dev.paysaga.account.payment.domain.RefundDebts;
+import dev.paysaga.account.payment.domain.RefundPurpose;
 import dev.paysaga.account.payment.domain.Terms;
 import dev.paysaga.account.shared.Owner;
 import dev.paysaga.account.shared.Scopes;
@@ -14,6 +15,7 @@ import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -170,9 +172,7 @@ class PaymentApi {
                     terms == null ? null : terms.amount(),
                     payment.capturedAmount(),
                     payment.refundedAmount(),
-                    payment.refunds().stream()
-                            .map(refund -> RefundView.of(refund, payment))
-                            .toList(),
+                    RefundView.of(payment),
                     card == null ? null : CardView.of(card, Owner.isOperator(caller)),
                     payer,
                     payment.version());
@@ -182,6 +182,11 @@ class PaymentApi {
     /**
      * @param nextAttemptAt time of the next attempt; null if there is none
      * @param providerReason the provider's term for why a card refund is pending or has failed; null if it gives none
+     * @param replaces the refunds that a card refund repeats, each with the part of its amount; the rest is a new return
+     * @param unclear the part of the amount for which that is only a guess
+     * @param asked whether the open REFUND_UNCLEAR work order is about this refund
+     * @param owed what the payer still lacks because it failed
+     * @param waived the part of its debt that staff have written off
      */
     record RefundView(
             String refundNo,
@@ -190,17 +195,35 @@ class PaymentApi {
             int attempts,
             @Nullable Instant nextAttemptAt,
             @Nullable String reason,
-            @Nullable String providerReason) {
+            @Nullable String providerReason,
+            Map<String, Long> replaces,
+            long unclear,
+            boolean asked,
+            long owed,
+            long waived) {
 
-        static RefundView of(PaymentRefund refund, Payment payment) {
-            return new RefundView(
-                    refund.refundNo(),
-                    refund.amount(),
-                    refund.status().name(),
-                    refund.attempts(),
-                    refund.nextAttemptAt(),
-                    refund.reason(),
-                    payment.providerReason(refund));
+        static List<RefundView> of(Payment payment) {
+            RefundDebts debts = payment.debts();
+            Map<String, Long> owed = debts.owed();
+            RefundPurpose question = debts.question();
+            return payment.refunds().stream()
+                    .map(refund -> {
+                        RefundPurpose purpose = debts.purpose(refund.refundNo());
+                        return new RefundView(
+                                refund.refundNo(),
+                                refund.amount(),
+                                refund.status().name(),
+                                refund.attempts(),
+                                refund.nextAttemptAt(),
+                                refund.reason(),
+                                payment.providerReason(refund),
+                                purpose == null ? Map.of() : purpose.replaces(),
+                                purpose == null ? 0 : debts.unclear(purpose),
+                                purpose != null && purpose.equals(question),
+                                owed.getOrDefault(refund.refundNo(), 0L),
+                                purpose == null ? 0 : purpose.waived());
+                    })
+                    .toList();
         }
     }
 }

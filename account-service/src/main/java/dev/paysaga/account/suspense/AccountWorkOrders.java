@@ -60,6 +60,9 @@ public final class AccountWorkOrders {
         for (AccountWorkOrder workOrder : changed) {
             AccountWorkOrder.Resolution decided = workOrder.resolution();
             if (decided != null) {
+                if (workOrder.kind().choosesRefund() && workOrder.refundNo() instanceof String chosen) {
+                    workOrders.narrow(workOrder.id(), chosen);
+                }
                 workOrders.resolve(workOrder.id(), new Resolution(decided.action(), decided.actor(), decided.note()));
                 if (workOrder.kind() == Kind.LINE_SUSPENDED) {
                     lines.resolve(workOrder.orderId());

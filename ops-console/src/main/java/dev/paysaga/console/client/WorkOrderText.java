@@ -61,6 +61,12 @@ public record WorkOrderText(
                         payElsewhere(amount)
                                 + " If you refund the order again instead, this work order closes by itself. Do not do both.",
                         "PAY_OUT");
+            case REFUND_UNCLEAR ->
+                new WorkOrderText(
+                        "A refund of " + amount + " for " + order
+                                + " may be the retry of a failed one, or a new return.",
+                        "Find out what it was meant for. Your answer moves no money.",
+                        null);
             case CAPTURE_SUSPENDED ->
                 new WorkOrderText(
                         "The payer paid " + amount + " for " + order

@@ -46,8 +46,11 @@ final class OrderProblems {
                     ORDER_NOT_REFUNDABLE,
                     ORDER_CHANGED,
                     REFUND_NO_CONFLICT -> HttpStatus.CONFLICT;
-            case CAPTURE_LINES_INVALID, REFUND_EXCEEDS_CAPTURED, RESTOCK_EXCEEDS_COMMITTED, TOO_MANY_REFUNDS ->
-                HttpStatus.UNPROCESSABLE_CONTENT;
+            case CAPTURE_LINES_INVALID,
+                    REFUND_NOT_REPLACEABLE,
+                    REFUND_EXCEEDS_CAPTURED,
+                    RESTOCK_EXCEEDS_COMMITTED,
+                    TOO_MANY_REFUNDS -> HttpStatus.UNPROCESSABLE_CONTENT;
         };
     }
 

@@ -50,10 +50,11 @@ class RefundApi {
                 "409 order-not-refundable",
                 "409 refund-no-conflict",
                 "422 refund-exceeds-captured",
+                "422 refund-not-replaceable",
                 "422 restock-exceeds-committed",
                 "422 too-many-refunds"
             },
-            optional = {"reason", "restock", "alreadyReturned"},
+            optional = {"reason", "restock", "alreadyReturned", "replaces"},
             headers =
                     "Prefer: wait=N waits up to N seconds, at most 30, until the refund is no longer REQUESTED. The status stays 202")
     ResponseEntity<RefundView> request(@PathVariable UUID orderId, @RequestBody RefundRequest request, Caller caller) {

@@ -1,5 +1,8 @@
 package dev.paysaga.order.api;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.paysaga.order.domain.BalanceFacts.Purpose;
 import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.RefundStatus;
 import dev.paysaga.order.store.LinesJson.Restock;
@@ -7,6 +10,8 @@ import dev.paysaga.order.store.StoredRefund;
 import dev.paysaga.saga.openapi.OneOf;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it is suspended or failed; null otherwise
  * @param providerReason the provider's term for why a card refund failed; null if it gave none
  * @param restock units that go back into stock once it is completed
+ * @param replaces the failed refunds that it retries, each with its part of the amount; the rest is a new return
+ * @param unclear the part of the amount for which that is only a guess, until staff have answered
+ * @param owed what the payer still lacks because this card refund failed
  * @param version grows with each change
  */
 record RefundView(
@@ -35,12 +43,17 @@ record RefundView(
         @Nullable String failure,
         @Nullable String providerReason,
         List<Restock> restock,
+        Map<String, Long> replaces,
+        long unclear,
+        long owed,
         Instant createdAt,
         Instant updatedAt,
         int version) {
 
     static RefundView of(StoredRefund stored) {
         Refund refund = stored.refund();
+        Purpose purpose = requireNonNullElse(
+                stored.purpose(), new Purpose(requireNonNullElse(refund.terms().replaces(), Map.of()), 0, 0));
         return new RefundView(
                 stored.orderId(),
                 refund.refundNo(),
@@ -51,6 +64,9 @@ record RefundView(
                 refund.failure(),
                 refund.providerReason(),
                 refund.terms().restock().stream().map(Restock::of).toList(),
+                new TreeMap<>(purpose.replaces()),
+                purpose.unclear(),
+                purpose.owed(),
                 stored.createdAt(),
                 stored.updatedAt(),
                 refund.version());

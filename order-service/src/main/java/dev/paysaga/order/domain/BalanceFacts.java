@@ -2,14 +2,35 @@ package dev.paysaga.order.domain;
 
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.PaymentBalanceChanged;
+import dev.paysaga.events.RefundFacts;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * What the last PaymentBalanceChanged of a card order has reported; that event explains the amounts. Stored as JSON, so components must
  * keep their names.
+ *
+ * @param refunds by number; empty until a failed refund has left a debt
  */
-public record BalanceFacts(long taken, long refunded, long paidElsewhere, long promised, long unintended, int version) {
+public record BalanceFacts(
+        long taken,
+        long refunded,
+        long paidElsewhere,
+        long promised,
+        long unintended,
+        int version,
+        Map<String, Purpose> refunds) {
 
-    public static final BalanceFacts NONE = new BalanceFacts(0, 0, 0, 0, 0, 0);
+    /** As in RefundFacts. */
+    public record Purpose(Map<String, Long> replaces, long unclear, long owed) {}
+
+    public BalanceFacts {
+        refunds = Map.copyOf(Objects.requireNonNullElse(refunds, Map.of())); // the rows of release 0.5.0 lack them
+    }
+
+    public static final BalanceFacts NONE = new BalanceFacts(0, 0, 0, 0, 0, 0, Map.of());
 
     static BalanceFacts of(PaymentBalanceChanged event) {
         return new BalanceFacts(
@@ -18,7 +39,12 @@ public record BalanceFacts(long taken, long refunded, long paidElsewhere, long p
                 event.getPaidElsewhere(),
                 event.getPromised(),
                 event.getUnintended(),
-                event.getVersion());
+                event.getVersion(),
+                Objects.requireNonNullElse(event.getRefunds(), List.<RefundFacts>of()).stream()
+                        .collect(Collectors.toMap(
+                                RefundFacts::getRefundNo,
+                                facts -> new Purpose(
+                                        Map.copyOf(facts.getReplaces()), facts.getUnclear(), facts.getOwed()))));
     }
 
     /**

@@ -264,8 +264,7 @@ public final class PublishedHistory {
                 && event.getAmount() <= (paid.terms().isCard() ? paid.charged() : paid.refundable());
         return isNew
                 ? paid.with(Refund.requested(
-                        new RefundTerms(event.getRefundNo(), event.getAmount(), event.getReason(), event.getRestock()),
-                        event.getMostReturned()))
+                        RefundTerms.of(event), event.getMostReturned(), Boolean.TRUE.equals(event.getByOperator())))
                 : now;
     }
 

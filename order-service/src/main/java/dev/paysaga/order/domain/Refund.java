@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerReason the provider's term for why a card refund failed; null if it gave none
  * @param reported whether the order has it from the provider, without a request: it was made in the dashboard, or lost in a restore
  * @param mostReturned as in RefundRequested
+ * @param byOperator whether an operator requested it
  */
 public record Refund(
         RefundTerms terms,
@@ -23,7 +24,8 @@ public record Refund(
         boolean reversed,
         @Nullable String providerReason,
         boolean reported,
-        @Nullable Long mostReturned) {
+        @Nullable Long mostReturned,
+        boolean byOperator) {
 
     /** @throws IllegalArgumentException if the parts contradict the status */
     public Refund {
@@ -39,11 +41,11 @@ public record Refund(
 
     /** A refund without a reason from the provider. */
     public Refund(RefundTerms terms, RefundStatus status, @Nullable String failure, int version, boolean reversed) {
-        this(terms, status, failure, version, reversed, null, false, null);
+        this(terms, status, failure, version, reversed, null, false, null, false);
     }
 
-    static Refund requested(RefundTerms terms, @Nullable Long mostReturned) {
-        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false, null, false, mostReturned);
+    static Refund requested(RefundTerms terms, @Nullable Long mostReturned, boolean byOperator) {
+        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false, null, false, mostReturned, byOperator);
     }
 
     /**
@@ -53,22 +55,24 @@ public record Refund(
      */
     static Refund reported(String refundNo, long amount, RefundStatus status, @Nullable Refund replaced) {
         var terms = new RefundTerms(refundNo, amount, null, List.of());
-        return new Refund(terms, status, null, replaced == null ? 1 : replaced.version + 1, false, null, true, null);
+        return new Refund(
+                terms, status, null, replaced == null ? 1 : replaced.version + 1, false, null, true, null, false);
     }
 
     /** Whether a request with its number asks for this refund again. A restore has lost all of a reported one but its amount. */
     boolean isRepeatedBy(RefundTerms requested) {
-        return reported ? amount() == requested.amount() : terms.equals(requested);
+        return reported ? amount() == requested.amount() : terms.sameAs(requested);
     }
 
     /** A completed refund of a card has failed after all. */
     Refund reverse(String why) {
-        return new Refund(terms, RefundStatus.FAILED, why, version + 1, true, providerReason, reported, mostReturned);
+        return new Refund(
+                terms, RefundStatus.FAILED, why, version + 1, true, providerReason, reported, mostReturned, byOperator);
     }
 
     /** This failed refund with the provider's reason. */
     Refund because(@Nullable String ofProvider) {
-        return new Refund(terms, status, failure, version, reversed, ofProvider, reported, mostReturned);
+        return new Refund(terms, status, failure, version, reversed, ofProvider, reported, mostReturned, byOperator);
     }
 
     /** @throws IllegalStateException if its status may not become the next one */
@@ -77,7 +81,7 @@ public record Refund(
             throw new IllegalStateException(
                     "refund " + terms.refundNo() + " is " + status + " and cannot become " + next);
         }
-        return new Refund(terms, next, why, version + 1, false, null, reported, mostReturned);
+        return new Refund(terms, next, why, version + 1, false, null, reported, mostReturned, byOperator);
     }
 
     public String refundNo() {

@@ -55,21 +55,29 @@ public final class RefundReactions {
         return request(requested, null, now);
     }
 
-    /** An operator requests a refund. A person decides by what the order shows, so that is the refund's condition, but a payment elsewhere must be acknowledged. */
-    public static Outcome requestByOperator(RefundTerms requested, Order now) {
-        return request(
-                requested,
-                now.balance().paidElsewhere() > 0
-                        ? null
-                        : Long.valueOf(now.balance().returning()),
-                now);
-    }
-
     /**
      * @param alreadyReturned the most that may have gone back to the payer, or be pending; null for no such condition. For a card,
      *     account-service checks it again with the provider
      */
     public static Outcome request(RefundTerms requested, @Nullable Long alreadyReturned, Order now) {
+        return request(requested, alreadyReturned, false, now);
+    }
+
+    /**
+     * An operator requests a refund. A person decides by what the order shows, so that is the default for {@code alreadyReturned}. A payment
+     * elsewhere must be acknowledged.
+     */
+    public static Outcome requestByOperator(RefundTerms requested, @Nullable Long alreadyReturned, Order now) {
+        boolean byDefault = alreadyReturned == null && !mayRepeatPayOut(requested, now);
+        return request(requested, byDefault ? Long.valueOf(now.balance().returning()) : alreadyReturned, true, now);
+    }
+
+    private static boolean mayRepeatPayOut(RefundTerms terms, Order now) {
+        return terms.replaces() == null && now.balance().paidElsewhere() > 0;
+    }
+
+    private static Outcome request(
+            RefundTerms requested, @Nullable Long alreadyReturned, boolean byOperator, Order now) {
         RefundTerms terms = requested.spelledAsIn(now.terms());
         if (isOutside(terms.refundNo(), now)) {
             return new Outcome.Refused(
@@ -106,6 +114,9 @@ public final class RefundReactions {
                                     now.balance().returning(), now.terms().currency())
                             + " has already gone back to the payer or is pending. Check whether this refund is still due.");
         }
+        if (Replacements.refusal(terms, now) instanceof Outcome.Refused refused) {
+            return refused;
+        }
         if (terms.amount() > now.refundable()) {
             String currency = now.terms().currency();
             return new Outcome.Refused(
@@ -114,11 +125,11 @@ public final class RefundReactions {
                             + Amounts.format(now.charged(), currency) + " can still be refunded, not "
                             + Amounts.format(terms.amount(), currency) + ".");
         }
-        if (alreadyReturned == null && now.balance().paidElsewhere() > 0) {
+        if (alreadyReturned == null && mayRepeatPayOut(terms, now)) {
             return new Outcome.Refused(
                     Refusal.ORDER_CHANGED,
                     "Staff have paid a failed refund of order " + now.orderId()
-                            + " in another way, so do not retry it. For a further" + " refund, send alreadyReturned: "
+                            + " in another way, so do not retry it. For a new return, send replaces: {} and alreadyReturned: "
                             + now.balance().returning() + ".");
         }
         if (!now.canRestock(terms.restock())) {
@@ -131,7 +142,8 @@ public final class RefundReactions {
                 terms,
                 alreadyReturned == null || !now.terms().isCard()
                         ? null
-                        : Long.valueOf(Math.min(alreadyReturned, now.charged()) + terms.amount()));
+                        : Long.valueOf(Math.min(alreadyReturned, now.charged()) + terms.amount()),
+                byOperator);
         return new Outcome.Accepted(Decision.of(now.with(refund), requestOf(refund, now)));
     }
 
@@ -232,7 +244,9 @@ public final class RefundReactions {
                 refund.amount(),
                 refund.terms().reason(),
                 refund.terms().restock(),
-                refund.mostReturned());
+                refund.mostReturned(),
+                refund.terms().replaces(),
+                refund.byOperator() ? Boolean.TRUE : null);
     }
 
     static OrderRefunded refunded(Refund refund, long refundedAmount, Order now) {

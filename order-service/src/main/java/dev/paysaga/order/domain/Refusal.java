@@ -16,8 +16,10 @@ public enum Refusal {
     ORDER_NOT_REFUNDABLE,
     /** The order has a refund with this number and other content. */
     REFUND_NO_CONFLICT,
-    /** More has gone back to the payer, or is pending, than the request says. */
+    /** More has gone back to the payer, or is pending, than the request says; or what it replaces may have been made good. */
     ORDER_CHANGED,
+    /** It replaces a refund that has not failed, or more than that refund's amount. */
+    REFUND_NOT_REPLACEABLE,
     /** Together with all refunds that are open or completed, it exceeds the captured amount. */
     REFUND_EXCEEDS_CAPTURED,
     /** Together with all units that came back or may still come back, it exceeds the committed units. */

@@ -21,6 +21,8 @@ final class OrderJson {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final TypeReference<Map<String, String>> METADATA = new TypeReference<>() {};
 
+    private static final TypeReference<Map<String, Long>> PARTS = new TypeReference<>() {};
+
     private OrderJson() {}
 
     /** @param amount for readers of the statement */
@@ -80,6 +82,18 @@ final class OrderJson {
 
     static @Nullable String facts(BalanceFacts facts) {
         return facts.equals(BalanceFacts.NONE) ? null : JSON.writeValueAsString(facts);
+    }
+
+    static @Nullable String replaces(@Nullable Map<String, Long> parts) {
+        return parts == null ? null : JSON.writeValueAsString(parts);
+    }
+
+    static @Nullable Map<String, Long> readReplaces(@Nullable String json) {
+        return json == null ? null : JSON.readValue(json, PARTS);
+    }
+
+    static BalanceFacts.@Nullable Purpose readPurpose(@Nullable String json) {
+        return json == null ? null : JSON.readValue(json, BalanceFacts.Purpose.class);
     }
 
     static BalanceFacts readFacts(@Nullable String json) {

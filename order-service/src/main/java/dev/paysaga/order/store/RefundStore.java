@@ -26,12 +26,13 @@ final class RefundStore {
     private static final BatchStatement<ChangedRefund> SAVE = new BatchStatement<ChangedRefund>("""
             insert into refunds as r ({columns})
             select c.order_id, c.refund_no, c.amount, c.reason, c.restock::jsonb, c.state, c.failure, c.version, c.reversed,
-                   c.provider_reason, c.reported, c.most_returned
+                   c.provider_reason, c.reported, c.most_returned, c.replaces::jsonb, c.by_operator
               from unnest({arrays}) as c ({columns})
             on conflict (order_id, refund_no) do update
                set state = excluded.state, failure = excluded.failure, version = excluded.version,
                    reversed = excluded.reversed, provider_reason = excluded.provider_reason, updated_at = now(),
-                   amount = excluded.amount, reason = excluded.reason, restock = excluded.restock, reported = excluded.reported
+                   amount = excluded.amount, reason = excluded.reason, restock = excluded.restock, reported = excluded.reported,
+                replaces = excluded.replaces
              where r.version < excluded.version
             """)
             .uuid("order_id", ChangedRefund::orderId)
@@ -45,7 +46,9 @@ final class RefundStore {
             .bool("reversed", row -> row.refund().reversed())
             .text("provider_reason", row -> row.refund().providerReason())
             .bool("reported", row -> row.refund().reported())
-            .bigint("most_returned", row -> row.refund().mostReturned());
+            .bigint("most_returned", row -> row.refund().mostReturned())
+            .text("replaces", row -> OrderJson.replaces(row.refund().terms().replaces()))
+            .bool("by_operator", row -> row.refund().byOperator());
 
     private static final BatchStatement<RefundTransition> LOG = new BatchStatement<RefundTransition>("""
             insert into refund_events ({columns}, event_type, causation_id, actor_kind, actor)
@@ -71,7 +74,7 @@ final class RefundStore {
             jdbc.query(
                     """
                     select order_id, refund_no, amount, reason, restock, state, failure, version, reversed, provider_reason,
-                           reported, most_returned
+                           reported, most_returned, replaces, by_operator
                       from refunds
                      where order_id = any(?)
                      order by created_at, refund_no
@@ -102,13 +105,15 @@ final class RefundStore {
                         row.getString("refund_no"),
                         row.getLong("amount"),
                         row.getString("reason"),
-                        LinesJson.readRefund(row.getString("restock"))),
+                        LinesJson.readRefund(row.getString("restock")),
+                        OrderJson.readReplaces(row.getString("replaces"))),
                 Coded.of(RefundStatus.class, row.getInt("state")),
                 row.getString("failure"),
                 row.getInt("version"),
                 row.getBoolean("reversed"),
                 row.getString("provider_reason"),
                 row.getBoolean("reported"),
-                row.getObject("most_returned", Long.class));
+                row.getObject("most_returned", Long.class),
+                row.getBoolean("by_operator"));
     }
 }

@@ -106,7 +106,7 @@ public interface Operations {
      * is up to the kind of work order.
      *
      * @param action null if the operator named none
-     * @param refundNo if given, must be the work order's
+     * @param refundNo if given, must be the work order's, unless its kind lets the decision choose a refund
      * @param amount in minor units; if given, must be the work order's. With POST_TO_SUSPENSE: what the account holds too much,
      *     negative for what it lacks
      * @param note why, in the operator's own words

@@ -105,11 +105,12 @@ final class OrderModel implements Model<Optional<Order>> {
             }
             if (answer.event() instanceof RefundRequested e
                     && cause.equals(EventIds.derive(id, "order", "RefundOrder/" + e.getRefundNo(), 0))) {
-                var terms = new RefundTerms(e.getRefundNo(), e.getAmount(), e.getReason(), e.getRestock());
+                var terms = RefundTerms.of(e);
                 Long known = e.getMostReturned() == null ? null : Long.valueOf(e.getMostReturned() - e.getAmount());
-                return RefundReactions.request(terms, known, now) instanceof Accepted accepted
-                        ? accepted.decision()
-                        : null;
+                var outcome = Boolean.TRUE.equals(e.getByOperator())
+                        ? RefundReactions.requestByOperator(terms, known, now)
+                        : RefundReactions.request(terms, known, now);
+                return outcome instanceof Accepted accepted ? accepted.decision() : null;
             }
         }
         return null;

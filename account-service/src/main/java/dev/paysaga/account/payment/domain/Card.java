@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param promises what its balance needs beyond its refunds and disputes
  * @param published its last PaymentBalanceChanged
  * @param debt its last work order about a debt that is not in suspense
+ * @param purposes of its refunds; stored in a column of their own, which older replicas leave alone
  * @param calls oldest first; stored in a table of their own
  */
 public record Card(
@@ -58,6 +59,7 @@ public record Card(
         Promises promises,
         Published published,
         Debt debt,
+        Purposes purposes,
         List<CardCall> calls) {
 
     /** Stored by name. */
@@ -120,7 +122,8 @@ public record Card(
             int version) {}
 
     /**
-     * {@link dev.paysaga.events.PaymentBalance} explains the amounts.
+     * {@link dev.paysaga.events.PaymentBalance} explains the amounts, which follow from {@link RefundDebts}. They are stored because
+     * release 0.5.0 decides by them.
      *
      * @param limits by the number of an operator's refund that may still be sent: the most that the payer may have got back with it
      */
@@ -202,7 +205,22 @@ public record Card(
         }
     }
 
+    /**
+     * @param refunds in the order in which they were classified
+     * @param asked the open REFUND_UNCLEAR work order; null if there is none
+     */
+    public record Purposes(
+            List<RefundPurpose> refunds, @Nullable UUID asked) {
+
+        public static final Purposes NONE = new Purposes(List.of(), null);
+
+        public Purposes {
+            refunds = List.copyOf(refunds);
+        }
+    }
+
     public Card {
+        purposes = Objects.requireNonNullElse(purposes, Purposes.NONE);
         // The rows of release 0.4.0 lack these three.
         promises = Objects.requireNonNullElse(promises, Promises.NONE);
         published = Objects.requireNonNullElse(published, Published.NONE);
@@ -239,10 +257,16 @@ public record Card(
                 Promises.NONE,
                 Published.NONE,
                 Debt.NONE,
+                Purposes.NONE,
                 List.of());
     }
 
     public Card withCalls(List<CardCall> next) {
+        return with(purposes, next);
+    }
+
+    /** The same card with the parts that are not in its JSON. */
+    public Card with(Purposes nextPurposes, List<CardCall> nextCalls) {
         return new Card(
                 providerAccountId,
                 description,
@@ -261,12 +285,14 @@ public record Card(
                 promises,
                 published,
                 debt,
-                next);
+                nextPurposes,
+                nextCalls);
     }
 
-    /** The names of the components that have their initial value, and need not be stored. */
+    /** The names of the components that its JSON need not have. */
     public List<String> unusedParts() {
         return Stream.of(
+                        "purposes",
                         promises.equals(Promises.NONE) ? "promises" : "",
                         published.equals(Published.NONE) ? "published" : "",
                         debt.equals(Debt.NONE) ? "debt" : "")

@@ -46,9 +46,21 @@ final class CardChange {
     private Card.Promises promises;
     private Card.Published published;
     private Card.Debt debt;
+    private Card.Purposes purposes;
     private boolean concernsBalance;
 
     CardChange(Payment payment, PaymentAccounts accounts) {
+        this(payment, accounts, InheritedDebts.purposes(payment));
+        concernsBalance = !purposes.equals(payment.requireCard().purposes()) && debts().hasHistory();
+    }
+
+    /** For a recovery. A payment that it has restored in part must not look like one that an earlier release has stored. */
+    static CardChange restoring(Payment payment, PaymentAccounts accounts) {
+        return new CardChange(
+                payment, accounts, payment.requireCard().purposes().refunds());
+    }
+
+    private CardChange(Payment payment, PaymentAccounts accounts, List<RefundPurpose> ofRefunds) {
         Card card = payment.requireCard();
         this.before = payment;
         this.accounts = accounts;
@@ -63,6 +75,7 @@ final class CardChange {
         this.promises = card.promises();
         this.published = card.published();
         this.debt = card.debt();
+        this.purposes = new Card.Purposes(ofRefunds, card.purposes().asked());
         this.refundNos = new HashMap<>(card.refundNos());
         facts.addAll(card.facts());
         payment.refunds().forEach(refund -> refunds.put(refund.refundNo(), refund));
@@ -134,6 +147,10 @@ final class CardChange {
 
     PaymentBalance balance() {
         return payment(before.version()).balance();
+    }
+
+    RefundDebts debts() {
+        return new RefundDebts(payment(before.version()), purposes.refunds());
     }
 
     boolean has(Card.Fact fact) {
@@ -261,6 +278,18 @@ final class CardChange {
         refundNos.put(shown.id(), refundNo);
     }
 
+    /** A canceled order owes everything, so its refunds need no purposes. */
+    void put(RefundDebts next) {
+        if (!isUnwanted()) {
+            put(new Card.Purposes(next.purposes(), purposes.asked()));
+        }
+    }
+
+    void put(Card.Purposes next) {
+        concernsBalance |= !next.equals(purposes);
+        purposes = next;
+    }
+
     void put(Card.Promises next) {
         promises = next;
     }
@@ -359,6 +388,7 @@ final class CardChange {
                 promises,
                 published,
                 debt,
+                purposes,
                 List.copyOf(calls.values()));
         return new Payment(before.orderId(), before.merchantId(), status, terms(), reason, refunds(), version, card);
     }

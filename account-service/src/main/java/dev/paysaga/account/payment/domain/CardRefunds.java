@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CardRefunds {
 
-    /** A refund that fails for one of these would have repeated another, so nothing stays owed. */
-    private static final Set<String> REDUNDANT = Set.of(Reasons.REFUND_EXCEEDS_CAPTURED, Reasons.REFUNDED_ELSEWHERE);
-
     private CardRefunds() {}
 
     /** Plans the refund, once per refundNo. */
@@ -75,6 +72,13 @@ final class CardRefunds {
             // Sending it would pay it twice, and failing it would make the merchant repeat it.
             throw new ImpossibleTransition("its posting as an outside refund", "refund " + refund.refundNo());
         }
+        // The provider's failed refund is this one, if a restore has lost the request. It must not be owed twice.
+        change.put(
+                sentBefore != null
+                                && change.refundOf(sentBefore) instanceof PaymentRefund same
+                                && same.amount() == refund.amount()
+                        ? change.debts().found(refund.refundNo(), refund.amount(), same.refundNo())
+                        : change.debts().requested(event));
         if (sentBefore != null) {
             change.put(refund.decided(FAILED, Reasons.PROVIDER_REFUSED));
         } else if (refund.amount() > change.captured()) {
@@ -93,34 +97,22 @@ final class CardRefunds {
             if (call.kind() == CardCall.Kind.REFUND
                     && call.state() == CardCall.State.REFUSED
                     && snapshot.refunds().stream().noneMatch(shown -> call.id().equals(shown.callId()))) {
-                String reason = Objects.requireNonNull(call.refusal());
-                boolean redundant =
-                        REDUNDANT.contains(reason) || RefundLimits.isOvertaken(call, unseen(snapshot, change), change);
-                fail(call.number(), reason, redundant, change);
+                fail(call.number(), Objects.requireNonNull(call.refusal()), change);
+                change.put(change.debts().afterRefusal(call.number()));
             }
         }
     }
 
-    /** The amount of the refunds from outside that this snapshot is the first to show. */
-    private static long unseen(Snapshot snapshot, CardChange change) {
-        return snapshot.refunds().stream()
-                .filter(shown -> shown.status() != Snapshot.RefundStatus.FAILED
-                        && change.refundOf(shown) == null
-                        && requestedAs(shown, change.before()).isEmpty())
-                .mapToLong(Snapshot.Refund::amount)
-                .sum();
-    }
-
-    /** Failures come first. The order then never counts more than was captured, and a new refund counts as their replacement. */
+    /** Failures come first. The order then never counts more than was captured, and a new refund may be their retry. */
     static void apply(Snapshot snapshot, CardChange change) {
         for (Snapshot.Refund shown : snapshot.refunds()) {
             if (shown.status() == Snapshot.RefundStatus.FAILED) {
                 record(shown, change);
-                fail(
-                        Objects.requireNonNull(change.refundOf(shown)).refundNo(),
-                        Reasons.PROVIDER_REFUSED,
-                        false,
-                        change);
+                PaymentRefund refund = Objects.requireNonNull(change.refundOf(shown));
+                if (refund.status() != FAILED) {
+                    fail(refund.refundNo(), Reasons.PROVIDER_REFUSED, change);
+                    change.put(change.debts().afterFailureAtProvider(refund.refundNo()));
+                }
             }
         }
         snapshot.refunds().forEach(shown -> record(shown, change));
@@ -183,9 +175,10 @@ final class CardRefunds {
             @Nullable String sentAs,
             @Nullable PaymentRefund request) {
 
-        /** Whether it executed although Paysaga had failed its request. */
-        boolean isLate() {
-            return request != null && request.status() == FAILED;
+        /** The number of its request, if Paysaga has failed that and it executes nevertheless. */
+        @Nullable
+        String givenUp(Snapshot.Refund shown) {
+            return request != null && request.status() == FAILED && request.amount() == shown.amount() ? sentAs : null;
         }
     }
 
@@ -213,9 +206,7 @@ final class CardRefunds {
         }
         boolean failed = shown.status() == Snapshot.RefundStatus.FAILED;
         if (!(change.refund(match.number()) instanceof PaymentRefund same && same.amount() == shown.amount())) {
-            if (!failed && match.isLate()) {
-                Debts.noteUnintended(shown.amount(), change);
-            }
+            change.put(change.debts().found(match.number(), shown.amount(), match.givenUp(shown)));
             change.put(PaymentRefund.pending(match.number(), shown.amount(), List.of()));
         }
         change.number(shown, match.number());
@@ -226,7 +217,7 @@ final class CardRefunds {
                     && request.status() == PENDING
                     && !change.isShown(sentAs);
             if (keyUsedUp) {
-                fail(sentAs, Reasons.PROVIDER_REFUSED, false, change); // by a lost refund of another amount
+                fail(sentAs, Reasons.PROVIDER_REFUSED, change); // by a lost refund of another amount
             } else {
                 closeCall(sentAs, true, change);
             }
@@ -254,14 +245,10 @@ final class CardRefunds {
                 .findFirst();
     }
 
-    /** @param redundant whether it would have repeated another refund, so that nothing stays owed */
-    private static void fail(String refundNo, String reason, boolean redundant, CardChange change) {
+    private static void fail(String refundNo, String reason, CardChange change) {
         PaymentRefund refund = Objects.requireNonNull(change.refund(refundNo));
         if (refund.status() == FAILED) {
             return;
-        }
-        if (!redundant) {
-            Debts.keepPromise(refund, change);
         }
         PaymentRefund failed = markFailed(refund, reason, change);
         if (isRequested(refund, change)

@@ -7,6 +7,7 @@ import dev.paysaga.account.suspense.domain.ResolutionAction;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.saga.ImpossibleTransition;
+import dev.paysaga.saga.Names;
 import dev.paysaga.wire.Operations.Subject;
 import java.util.Objects;
 import java.util.UUID;
@@ -83,6 +84,9 @@ public final class CardWorkOrders {
         if (Debts.open(change) instanceof AccountWorkOrder debt && debt.id().equals(workOrder)) {
             return Math.max(0, Debts.last(change).owedToPayer());
         }
+        if (workOrder.equals(change.card().purposes().asked())) {
+            return change.debts().question() instanceof RefundPurpose asked ? asked.unclear() : 0;
+        }
         if (ResolutionAction.of(action) != ResolutionAction.RETURN) {
             return 0;
         }
@@ -110,7 +114,9 @@ public final class CardWorkOrders {
         }
         var change = new CardChange(payment, accounts);
         ResolutionAction action = ResolutionAction.of(command.getAction());
+        String chosen = command.getRefundNo() == null ? null : Names.normalized(command.getRefundNo());
         switch (workOrder.kind()) {
+            case REFUND_UNCLEAR -> chosen = RefundQuestions.answer(command, chosen, change);
             case PROVIDER_MISMATCH -> {
                 change.add(Card.Fact.MISMATCH_WRITTEN_OFF);
                 if (action == ResolutionAction.RETURN) {
@@ -128,9 +134,9 @@ public final class CardWorkOrders {
                 requireFitsBalance(action, suspended, change);
                 UnwantedCards.release(suspended, action, command.getActor(), change);
             }
-            default -> resolveDebt(workOrder, action, change);
+            default -> resolveDebt(workOrder, action, chosen, change);
         }
-        change.put(workOrder.resolvedBy(command));
+        change.put((workOrder.kind().choosesRefund() ? workOrder.narrowedTo(chosen) : workOrder).resolvedBy(command));
         return change.decision();
     }
 
@@ -149,16 +155,20 @@ public final class CardWorkOrders {
     }
 
     /** A work order that a replica of release 0.4.0 opened beside the current one can only be closed. */
-    private static void resolveDebt(AccountWorkOrder workOrder, @Nullable ResolutionAction action, CardChange change) {
+    private static void resolveDebt(
+            AccountWorkOrder workOrder,
+            @Nullable ResolutionAction action,
+            @Nullable String refundNo,
+            CardChange change) {
         boolean current =
                 Debts.open(change) instanceof AccountWorkOrder open && open.id().equals(workOrder.id());
         if (action == ResolutionAction.PAY_OUT) {
             if (!current || Debts.last(change).owedToPayer() != change.balance().unsettled()) {
                 throw new ImpossibleTransition("a debt that has changed", action);
             }
-            Debts.paidElsewhere(change);
+            Debts.payOut(refundNo, change);
         } else if (current) {
-            Debts.writeOff(change);
+            Debts.writeOff(refundNo, change);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PendingRefund;
+import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundKind;
 import java.util.List;
 import java.util.Objects;
@@ -25,57 +26,47 @@ final class Debts {
     static void follow(CardChange change) {
         if (change.captured() > 0) {
             UnwantedCards.followSuspense(change);
-            report(change);
+            RefundDebts debts = change.debts();
+            change.put(change.card().promises().with(debts.promised(), debts.unintended()));
+            report(debts.question() != null, change);
+            RefundQuestions.follow(debts.question(), change);
             publish(change);
         }
     }
 
-    /** Call it before a refund fails: its amount stays owed. An operator's unsent refund may be meant for the same debt, so it does not add. */
-    static void keepPromise(PaymentRefund failing, CardChange change) {
-        if (change.isUnwanted()) {
-            return;
-        }
-        Card.Promises last = change.card().promises();
-        long unsent = change.openCalls().stream()
-                .filter(call -> last.limits().containsKey(call.number())
-                        && !call.number().equals(failing.refundNo()))
-                .mapToLong(CardCall::amount)
-                .sum();
+    private static void report(boolean unclear, CardChange change) {
         PaymentBalance balance = change.balance();
-        long granted = balance.returning() - balance.chargedBack() - last.unintended() - unsent;
-        change.put(last.with(Math.max(last.promised(), granted), Math.max(0, last.unintended() - failing.amount())));
-    }
-
-    /** Call it before adding a refund that executes after it was given up. Only what is still owed counts as intended. */
-    static void noteUnintended(long amount, CardChange change) {
-        if (!change.isUnwanted()) {
-            Card.Promises last = change.card().promises();
-            PaymentBalance balance = change.balance();
-            long owed = balance.granted() - (balance.returning() - balance.chargedBack() - last.unintended());
-            change.put(last.with(last.promised(), last.unintended() + Math.max(0, amount - Math.max(0, owed))));
-        }
-    }
-
-    private static void report(CardChange change) {
-        PaymentBalance balance = change.balance();
-        // What a canceled order owes is refunded, or else in suspense.
-        long owed = balance.canceled() ? Math.min(0, balance.unsettled()) : balance.unsettled();
+        long owed = toReport(balance, unclear);
         Kind kind = kind(owed, balance);
         Card.Debt last = last(change);
         change.remove(Card.Fact.REPAID_TWICE);
         change.put(last);
-        if (owed == last.owedToPayer() && kind == last.kind()) {
+        if (owed == last.owedToPayer() && kind == last.kind() && (last.open() || owed <= 0)) {
             return;
         }
         if (last.open()) {
-            change.put(workOrder(last, change.payment())
-                    .settled(owed == 0 ? "nothing is owed any more" : "the amount has changed"));
+            change.put(workOrder(last, change.payment()).settled(whySettled(owed, unclear)));
         }
         var next = new Card.Debt(last.number() + (owed == 0 ? 0 : 1), kind, owed, owed != 0);
         change.put(next);
         if (next.open()) {
             change.put(workOrder(next, change.payment()));
         }
+    }
+
+    /** What a canceled order owes is refunded, or else in suspense. While a refund is unclear, only a chargeback is certain. */
+    private static long toReport(PaymentBalance balance, boolean unclear) {
+        if (unclear && balance.chargedBack() == 0) {
+            return 0;
+        }
+        return balance.canceled() || unclear ? Math.min(0, balance.unsettled()) : balance.unsettled();
+    }
+
+    private static String whySettled(long owed, boolean unclear) {
+        if (owed != 0) {
+            return "the amount has changed";
+        }
+        return unclear ? "a later refund may have been its retry" : "nothing is owed any more";
     }
 
     private static @Nullable Kind kind(long owed, PaymentBalance balance) {
@@ -108,27 +99,47 @@ final class Debts {
                 CardRefunds.pendingUnrequested(change).stream()
                         .map(refund -> new PendingRefund(refund.refundNo(), refund.amount()))
                         .toList(),
-                last.version() + 1);
+                last.version() + 1,
+                change.debts().facts());
         Card.Published next = Card.Published.of(event);
-        if (!last.covers(next)) {
+        List<RefundFacts> before = new RefundDebts(
+                        change.before(),
+                        change.before().requireCard().purposes().refunds())
+                .facts();
+        if (!last.covers(next) || !Objects.equals(before, event.getRefunds())) {
             change.put(next);
             change.publishFirst(event);
         }
     }
 
-    /** An operator accepts the open debt as it is. A failed refund is then no longer owed. */
-    static void writeOff(CardChange change) {
+    /**
+     * An operator accepts the open debt as it is. Failed refunds are then no longer owed.
+     *
+     * @param refundNo the failed refund that the decision is about; null for all
+     */
+    static void writeOff(@Nullable String refundNo, CardChange change) {
         if (close(change).owedToPayer() > 0) {
-            change.put(change.card().promises().with(0, change.card().promises().unintended()));
+            change.put(change.debts().waived(refundNo));
         }
     }
 
-    /** An operator pays the open debt in another way. As for a canceled order, the money passes through suspense. */
-    static void paidElsewhere(CardChange change) {
+    /** An operator pays failed refunds in another way. */
+    static void payOut(@Nullable String refundNo, CardChange change) {
+        change.put(change.debts().paidElsewhere(paymentNumber(last(change)), refundNo));
+        postPayOut(change);
+    }
+
+    private static String paymentNumber(Card.Debt debt) {
+        return RefundKind.PAID_ELSEWHERE.number(String.valueOf(debt.number()));
+    }
+
+    /** As for a canceled order, the money passes through suspense. A decision of release 0.5.0 has no purpose, and paid all. */
+    static void postPayOut(CardChange change) {
         Card.Debt debt = close(change);
-        PaymentRefund paid = PaymentRefund.pending(
-                        RefundKind.PAID_ELSEWHERE.number(String.valueOf(debt.number())), debt.owedToPayer(), List.of())
-                .paidOut();
+        String number = paymentNumber(debt);
+        long amount =
+                change.debts().purpose(number) instanceof RefundPurpose known ? known.amount() : debt.owedToPayer();
+        PaymentRefund paid = PaymentRefund.pending(number, amount, List.of()).paidOut();
         String currency = change.terms().currency();
         change.put(paid);
         change.post(PaymentTransfers.ofRefund(
@@ -155,10 +166,9 @@ final class Debts {
         long amount = Math.abs(debt.owedToPayer());
         String currency = payment.requireTerms().currency();
         PaymentBalance balance = payment.balance();
+        boolean canceled = kind == Kind.REFUND_OWED && RefundStory.wasCanceledByStaff(payment);
         String advice = kind == Kind.REFUND_OWED
-                ? "A refund failed, so " + Amounts.format(amount, currency)
-                        + " is still owed to the payer. Refund it again, or choose PAY_OUT"
-                        + " and, once that is accepted, pay it in another way. WRITE_OFF records that it is no longer owed."
+                ? RefundStory.owed(amount, payment)
                 : "The payer owes " + Amounts.format(amount, currency)
                         + ". Have the merchant contest the dispute or reclaim the money"
                         + " from the payer. WRITE_OFF closes this work order and posts nothing.";
@@ -166,7 +176,7 @@ final class Debts {
                 kind,
                 payment,
                 debt.number() == 0 ? "" : String.valueOf(debt.number()),
-                PaymentWorkOrders.subject(payment, amount, null),
+                PaymentWorkOrders.subject(payment, amount, canceled ? "CANCELED_BY_STAFF" : null),
                 "The payer of " + payment.requireCard().description() + " (" + payment.orderId() + ") paid "
                         + Amounts.format(balance.taken(), currency) + ", and got back "
                         + Amounts.format(balance.returned() - balance.chargedBack(), currency) + " as refunds and "

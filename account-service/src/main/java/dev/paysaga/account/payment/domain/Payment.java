@@ -209,6 +209,11 @@ public record Payment(
                 card.promises().unintended());
     }
 
+    /** What the refunds of a card payment are meant for, and which are still owed. */
+    public RefundDebts debts() {
+        return new RefundDebts(this, InheritedDebts.purposes(this));
+    }
+
     /** Whether a card payment was canceled or declined, so that the merchant must not keep any money. */
     boolean isUnwanted() {
         return card != null && (reason != null || card.has(Card.Fact.CANCELED));

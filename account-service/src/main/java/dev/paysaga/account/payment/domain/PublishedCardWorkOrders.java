@@ -26,6 +26,10 @@ final class PublishedCardWorkOrders {
                     .described(event));
         } else if (event.getKind().equals(Kind.REFUND_UNKNOWN.name())) {
             refundUnknown(event, received, change);
+        } else if (event.getKind().equals(Kind.REFUND_UNCLEAR.name())) {
+            RefundQuestions.remember(event.getWorkOrderId(), change);
+            change.put(workOrder(event.getWorkOrderId(), Kind.REFUND_UNCLEAR, "", change)
+                    .described(event));
         } else {
             Stream.of(Kind.REFUND_OWED, Kind.CHARGED_BACK, Kind.REPAID_TWICE)
                     .filter(kind -> kind.name().equals(event.getKind()))
@@ -67,10 +71,13 @@ final class PublishedCardWorkOrders {
         } else if (Debts.open(change) instanceof AccountWorkOrder debt && id.equals(debt.id())) {
             change.put(debt.resolved(resolution));
             if (action == ResolutionAction.PAY_OUT) {
-                Debts.paidElsewhere(change);
+                Debts.postPayOut(change);
             } else {
                 Debts.close(change); // PaymentBalanceChanged restores what a WRITE_OFF has changed
             }
+        } else if (id.equals(change.card().purposes().asked())) {
+            RefundQuestions.remember(null, change); // PaymentBalanceChanged restores the answer
+            change.put(workOrder(id, Kind.REFUND_UNCLEAR, "", change).resolved(resolution));
         } else if (suspended(id, change) instanceof PaymentRefund refund) {
             change.put(CardWorkOrders.refundSuspended(change.before(), refund).resolved(resolution));
             UnwantedCards.release(refund, action, event.getActor(), change);

@@ -15,6 +15,7 @@ import dev.paysaga.events.PaymentProcessing;
 import dev.paysaga.events.PaymentReviewed;
 import dev.paysaga.events.PaymentVoided;
 import dev.paysaga.events.RefundCompleted;
+import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.StockReserved;
@@ -116,7 +117,7 @@ final class PublishedCards {
     private static CardChange begin(
             SpecificRecord published, @Nullable StockReserved reserved, Payment payment, PaymentAccounts accounts) {
         if (payment.card() != null) {
-            return new CardChange(payment, accounts);
+            return CardChange.restoring(payment, accounts);
         }
         if (reserved != null && payment.status() == Status.UNSEEN) {
             if (published instanceof PaymentActionRequired page && accounts.merchant() != null) {
@@ -147,6 +148,11 @@ final class PublishedCards {
         }
         change.put(Card.Published.of(event));
         change.put(change.card().promises().with(event.getPromised(), event.getUnintended()));
+        if (event.getRefunds() instanceof List<RefundFacts> refunds) {
+            change.put(new Card.Purposes(
+                    refunds.stream().map(RefundPurpose::of).toList(),
+                    change.card().purposes().asked()));
+        }
         event.getPendingRefunds().stream()
                 .filter(pending -> change.refund(pending.getRefundNo()) == null)
                 .forEach(pending ->

@@ -6,6 +6,7 @@ import dev.paysaga.account.payment.domain.CardCall.State;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RefundKind;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,14 @@ final class RefundLimits {
         this.call = call;
         this.change = change;
         this.balance = change.balance();
-        this.later = later(call, change);
-        this.others = balance.returning() - call.amount() - unsent(later, change);
+        this.later = change.card().calls().stream()
+                .dropWhile(other -> !other.id().equals(call.id()))
+                .skip(1)
+                .filter(other -> other.kind() == Kind.REFUND)
+                .toList();
+        this.others = balance.returning()
+                - call.amount()
+                - unsent().mapToLong(CardCall::amount).sum();
     }
 
     /** Refuses a refund that would repay too much, or stops it if an earlier send may still take effect. Older calls go first. */
@@ -42,27 +49,29 @@ final class RefundLimits {
             change.put(PaymentRefund.pending(call.number(), room(), List.of()));
             return call.resized(room());
         }
-        String refusal = refusal();
-        if (refusal == null) {
-            return call;
-        }
-        return call.state() == State.PLANNED
-                ? call.answered(State.REFUSED, false, refusal, call.trace())
-                : call.stopped();
-    }
-
-    /** @return null if the refund may be sent */
-    private @Nullable String refusal() {
         if (exceedsWhatCallerKnew()) {
-            return others == balance.chargedBack() ? excessReason() : Reasons.REFUNDED_ELSEWHERE;
+            return refuse(others == balance.chargedBack() ? excessReason() : Reasons.REFUNDED_ELSEWHERE);
         }
         if (call.amount() > room()) {
-            return excessReason();
+            return refuse(excessReason());
         }
-        if (mayRepeatPayOut()) {
-            return Reasons.REFUNDED_ELSEWHERE;
+        List<String> unsent = unsent().map(CardCall::number).toList();
+        if (call.state() == State.PLANNED) {
+            Long alreadyReturned = limit() instanceof Long limit ? Long.valueOf(limit - call.amount() + sent()) : null;
+            change.put(change.debts().beforeSending(call.number(), alreadyReturned, unsent));
         }
-        return null;
+        RefundDebts debts = change.debts().without(unsent);
+        if (debts.isMadeGood(call.number()) || debts.mustWaitForAnswer(call.number())) {
+            change.put(change.debts().withheld(call.number()));
+            return refuse(Reasons.REFUNDED_ELSEWHERE);
+        }
+        return call;
+    }
+
+    private CardCall refuse(String reason) {
+        return call.state() == State.PLANNED
+                ? call.answered(State.REFUSED, false, reason, call.trace())
+                : call.stopped();
     }
 
     /** What the merchant still keeps. */
@@ -72,12 +81,7 @@ final class RefundLimits {
 
     /** The caller saw no later request, and the order accepted those in addition to this one. */
     private boolean exceedsWhatCallerKnew() {
-        return limit() instanceof Long limit && others - sent(later, change) + call.amount() > limit;
-    }
-
-    /** A program retries a failed refund without knowing that staff have paid it. */
-    private boolean mayRepeatPayOut() {
-        return limit() == null && call.state() == State.PLANNED && !change.isUnwanted() && balance.paidElsewhere() > 0;
+        return limit() instanceof Long limit && others - sent() + call.amount() > limit;
     }
 
     private @Nullable Long limit() {
@@ -88,41 +92,19 @@ final class RefundLimits {
         return balance.chargedBack() > 0 ? Reasons.CHARGE_DISPUTED : Reasons.REFUND_EXCEEDS_CAPTURED;
     }
 
-    /**
-     * Whether a refund that was refused or given up has met another that its caller did not know of. Paying it could then repay twice.
-     *
-     * @param unseen the refunds at the provider that the balance does not have yet
-     */
-    static boolean isOvertaken(CardCall refused, long unseen, CardChange change) {
-        Long limit = change.card().promises().limits().get(refused.number());
-        List<CardCall> later = later(refused, change);
-        long others = change.balance().returning() + unseen - unsent(later, change) - sent(later, change);
-        return limit != null && others - change.balance().chargedBack() + refused.amount() > limit;
-    }
-
-    private static List<CardCall> later(CardCall call, CardChange change) {
-        return change.card().calls().stream()
-                .dropWhile(other -> !other.id().equals(call.id()))
-                .skip(1)
-                .filter(other -> other.kind() == Kind.REFUND)
-                .toList();
-    }
-
     /** The pending refunds that cannot reach the payer before this one. */
-    private static long unsent(List<CardCall> later, CardChange change) {
+    private Stream<CardCall> unsent() {
         return change.openCalls().stream()
                 .filter(other -> other.kind() == Kind.REFUND)
                 .filter(other ->
-                        other.state() == State.REFUSED || other.state() == State.PLANNED && later.contains(other))
-                .mapToLong(CardCall::amount)
-                .sum();
+                        other.state() == State.REFUSED || other.state() == State.PLANNED && later.contains(other));
     }
 
-    /** Those of these refunds that have reached the payer, or still may. */
-    private static long sent(List<CardCall> calls, CardChange change) {
-        return calls.stream()
-                .filter(call -> call.sends() > 0 && call.state() != State.REFUSED)
-                .filter(call -> change.refund(call.number()) instanceof PaymentRefund refund && refund.isClaimed())
+    /** The later refunds that have reached the payer, or still may. */
+    private long sent() {
+        return later.stream()
+                .filter(other -> other.sends() > 0 && other.state() != State.REFUSED)
+                .filter(other -> change.refund(other.number()) instanceof PaymentRefund refund && refund.isClaimed())
                 .mapToLong(CardCall::amount)
                 .sum();
     }

@@ -61,7 +61,8 @@ public final class WorkOrderReactions {
         ResolutionAction known = ResolutionAction.of(action);
         return switch (kind) {
             case REFUND_SUSPENDED -> known == ResolutionAction.PAY_OUT || known == ResolutionAction.RETURN;
-            case CAPTURE_SUSPENDED, REFUND_OWED -> known == ResolutionAction.PAY_OUT;
+            case CAPTURE_SUSPENDED -> known == ResolutionAction.PAY_OUT;
+            case REFUND_OWED -> true;
             default -> false;
         };
     }
@@ -74,7 +75,7 @@ public final class WorkOrderReactions {
                 payment.card() == null
                         ? resolveRefund(command, workOrder, payment, accounts)
                         : CardWorkOrders.resolve(command, workOrder, payment, accounts);
-            case REFUND_UNKNOWN, PROVIDER_MISMATCH, REPAID_TWICE, REFUND_OWED, CHARGED_BACK ->
+            case REFUND_UNKNOWN, PROVIDER_MISMATCH, REPAID_TWICE, REFUND_OWED, REFUND_UNCLEAR, CHARGED_BACK ->
                 CardWorkOrders.resolve(command, workOrder, payment, accounts);
             case CAPTURE_SUSPENDED -> resolveCapture(command, workOrder, payment, accounts);
             case HOLD_UNDECIDED -> resolveHold(command, workOrder, payment, accounts);
@@ -84,9 +85,12 @@ public final class WorkOrderReactions {
     }
 
     private static void check(ResolveWorkOrder command, AccountWorkOrder workOrder, Payment payment) {
-        boolean sameRefund =
-                command.getRefundNo() == null || command.getRefundNo().equals(workOrder.refundNo());
-        boolean sameAmount = command.getAmount() == null || command.getAmount() == workOrder.suspended();
+        boolean sameRefund = command.getRefundNo() == null
+                || workOrder.kind().choosesRefund()
+                || command.getRefundNo().equals(workOrder.refundNo());
+        boolean sameAmount = command.getAmount() == null
+                || workOrder.kind() == Kind.REFUND_UNCLEAR
+                || command.getAmount() == workOrder.suspended();
         boolean sameOrder = workOrder.orderId().equals(command.getOrderId())
                 && payment.merchantId().equals(command.getMerchantId());
         if (!sameOrder || !sameRefund || !sameAmount || command.getAccount() != null) {

@@ -46,10 +46,16 @@ public record AccountWorkOrder(
         PROVIDER_MISMATCH,
         REPAID_TWICE,
         REFUND_OWED,
+        REFUND_UNCLEAR,
         CHARGED_BACK,
         DIFFERENCE_SUSPENDED,
         DIFFERENCE_NOT_POSTED,
         LINE_SUSPENDED;
+
+        /** Whether the decision names a refund, instead of the work order. */
+        public boolean choosesRefund() {
+            return this == REFUND_OWED || this == REFUND_UNCLEAR;
+        }
 
         /** Whether it is about a difference, and not about a payment. */
         public boolean isDifference() {
@@ -172,6 +178,12 @@ public record AccountWorkOrder(
     /** This work order with the decision of an operator. */
     public AccountWorkOrder resolvedBy(ResolveWorkOrder command) {
         return resolved(new Resolution(command.getAction(), command.getActor(), command.getNote()));
+    }
+
+    /** This work order with the refund that its decision has chosen; null for all. */
+    public AccountWorkOrder narrowedTo(@Nullable String chosen) {
+        return new AccountWorkOrder(
+                id, kind, orderId, merchantId, chosen, currency, suspended, detail, resolution, subject);
     }
 
     /** This work order when it needs no decision any more. */

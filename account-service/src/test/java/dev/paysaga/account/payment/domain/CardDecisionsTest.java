@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.provider.Outcome;
 import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.List;
 import java.util.UUID;
-import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +48,7 @@ class CardDecisionsTest {
         for (int kept = 0; kept <= lost.decisions.size(); kept++) {
             var restored = new CardStory();
             lost.decisions.subList(0, kept).forEach(restored::apply);
-            lost.decisions.stream().skip(kept).forEach(decision -> restore(decision.events(), lost.received, restored));
+            lost.decisions.stream().skip(kept).forEach(decision -> restored.restore(decision.events(), lost.received));
             assertThat(restored.openWorkOrders())
                     .as("%d decisions kept", kept)
                     .hasSameElementsAs(lost.openWorkOrders());
@@ -84,23 +82,11 @@ class CardDecisionsTest {
     void a_restored_work_order_without_money_closes_like_the_lost_one(String given, String when) {
         var lost = new CardStory().play(given);
         var restored = new CardStory();
-        lost.decisions.forEach(decision -> restore(decision.events(), lost.received, restored));
+        lost.decisions.forEach(decision -> restored.restore(decision.events(), lost.received));
         lost.received.forEach(restored::receive);
 
         assertThat(restored.openWorkOrders()).hasSize(1);
         assertThat(restored.play(when).openWorkOrders()).isEmpty();
-    }
-
-    private static void restore(List<SpecificRecord> together, List<SpecificRecord> received, CardStory story) {
-        var decisions = new PublishedDecisions(null, together, received);
-        for (SpecificRecord event : together) {
-            assertThat(PublishedDecisions.stage(event)).isNotNegative();
-            AccountWorkOrder named = decisions
-                    .resolution()
-                    .map(command -> story.workOrders.get(command.getWorkOrderId()))
-                    .orElse(null);
-            story.apply(decisions.restore(event, named, story.payment, story.accounts));
-        }
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -234,7 +220,7 @@ class CardDecisionsTest {
     void a_restored_payment_has_the_published_status_and_repeats_no_event(String given, Payment.Status status) {
         var lost = new CardStory().play(given);
         var restored = new CardStory();
-        lost.decisions.forEach(decision -> restore(decision.events(), lost.received, restored));
+        lost.decisions.forEach(decision -> restored.restore(decision.events(), lost.received));
 
         assertThat(restored.payment.status()).isEqualTo(status);
         assertThat(restored.play("PROCESSING").eventsSince(0)).doesNotContain("PaymentProcessing");
@@ -284,7 +270,7 @@ class CardDecisionsTest {
         var parked =
                 new WorkOrderOpened(PaymentExamples.ORDER, PaymentExamples.ORDER, "m", "EVENT_PARKED", null, null, "");
 
-        restore(List.of(parked), new CardStory().play("free").received, restored);
+        restored.restore(List.of(parked), new CardStory().play("free").received);
 
         assertThat(restored.payment.status()).isEqualTo(Payment.Status.UNSEEN);
     }
@@ -292,7 +278,7 @@ class CardDecisionsTest {
     @Test
     void a_restored_outside_refund_keeps_its_number_when_it_fails() {
         var story = new CardStory().play("refunding, lost, hours 24, resolve RETURN, CAPTURED 1000");
-        restore(List.of(new RefundReported(PaymentExamples.ORDER, "m", "~re_r", "EUR", 300L)), List.of(), story);
+        story.restore(List.of(new RefundReported(PaymentExamples.ORDER, "m", "~re_r", "EUR", 300L)), List.of());
 
         story.play("CAPTURED 1000 r:300:FAILED");
 

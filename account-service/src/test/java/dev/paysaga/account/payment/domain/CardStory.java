@@ -1,6 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
 import static dev.paysaga.account.payment.domain.PaymentExamples.ORDER;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.accounts.domain.WalletRules;
 import dev.paysaga.account.domain.provider.Outcome;
@@ -102,7 +103,16 @@ final class CardStory {
             case "refund" -> receive(PaymentExamples.refundRequested(words[1], Long.parseLong(words[2])));
             case "operator" ->
                 receive(new RefundRequested(
-                        ORDER, "m", words[1], "EUR", Long.valueOf(words[2]), null, List.of(), Long.valueOf(words[3])));
+                        ORDER,
+                        "m",
+                        words[1],
+                        "EUR",
+                        Long.valueOf(words[2]),
+                        null,
+                        List.of(),
+                        Long.valueOf(words[3]),
+                        null,
+                        true));
             case "newest" ->
                 apply(CardCalls.sending(payment.requireCard().calls().getLast(), payment, accounts, now));
             case "number" -> apply(CardCalls.on(LostNumber.valueOf(words[1]), payment, accounts));
@@ -165,6 +175,19 @@ final class CardStory {
         decisions.add(decision);
         payment = decision.payment();
         decision.workOrders().forEach(workOrder -> workOrders.put(workOrder.id(), workOrder));
+    }
+
+    /** Recovers the events that one lost decision has published. */
+    void restore(List<SpecificRecord> together, List<SpecificRecord> unprocessed) {
+        var published = new PublishedDecisions(null, together, unprocessed);
+        for (SpecificRecord event : together) {
+            assertThat(PublishedDecisions.stage(event)).isNotNegative();
+            AccountWorkOrder named = published
+                    .resolution()
+                    .map(command -> workOrders.get(command.getWorkOrderId()))
+                    .orElse(null);
+            apply(published.restore(event, named, payment, accounts));
+        }
     }
 
     private CallRules rules() {

@@ -93,6 +93,7 @@ class DeclaredActionsTest {
             case PROVIDER_MISMATCH -> card("paid, CLOSED", kind, action);
             case REPAID_TWICE -> card("debited, CAPTURED 1000 out:300:SUCCEEDED -1000", kind, action);
             case REFUND_OWED -> card("refunding, refused, CAPTURED 1000", kind, action);
+            case REFUND_UNCLEAR -> card("refunding, refused, CAPTURED 1000, refund s 300", kind, action);
             case CHARGED_BACK -> card("debited, CAPTURED 1000 -1000", kind, action);
             case DIFFERENCE_SUSPENDED, LINE_SUSPENDED ->
                 resolve(

@@ -159,6 +159,18 @@ public final class WorkOrderActions {
                                 "Pay it yourself",
                                 "Sends no money. Pay %s to the merchant yourself, but only when this work order tells you to."));
             case REFUND_OWED -> List.of(PAID_ELSEWHERE, WAIVE);
+            case REFUND_UNCLEAR ->
+                List.of(
+                        new Option(
+                                "RETRY",
+                                "It was a retry",
+                                "Moves no money. %s counts against the failed refund.",
+                                Input.NONE),
+                        new Option(
+                                "RETURN",
+                                "It is a new return",
+                                "Moves no money. %s is due in addition to the failed refund.",
+                                Input.NONE));
             case REFUND_UNKNOWN ->
                 List.of(new Option(
                         "RETURN",

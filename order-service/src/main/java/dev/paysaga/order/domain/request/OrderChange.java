@@ -9,6 +9,8 @@ import dev.paysaga.order.domain.Reactions;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.wire.Operations.Subject;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +29,7 @@ public record OrderChange(
 
     public Outcome decide(Order order) {
         if (refund != null) {
-            return refund.alreadyReturned() == null
-                    ? RefundReactions.requestByOperator(valid(refund.validate()), order)
-                    : RefundReactions.request(valid(refund.validate()), refund.alreadyReturned(), order);
+            return RefundReactions.requestByOperator(valid(refund.validate()), refund.alreadyReturned(), order);
         }
         return capture == null ? Reactions.cancel(order) : CardReactions.capture(valid(capture.validate()), order);
     }
@@ -59,6 +59,11 @@ public record OrderChange(
             RefundTerms terms = valid(refund.validate());
             return "Refund " + Amounts.format(terms.amount(), currency) + " of " + about + ", as " + terms.refundNo()
                     + "."
+                    + Objects.requireNonNullElse(terms.replaces(), Map.<String, Long>of()).entrySet().stream()
+                            .sorted(Map.Entry.comparingByKey())
+                            .map(part -> " " + Amounts.format(part.getValue(), currency) + " retries the failed refund "
+                                    + part.getKey() + ".")
+                            .collect(Collectors.joining())
                     + terms.restock().stream()
                             .map(line -> " Restock " + line.getQuantity() + " of " + line.getSku() + ".")
                             .collect(Collectors.joining())

@@ -4,7 +4,9 @@ import dev.paysaga.events.RestockLine;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.saga.Names;
 import dev.paysaga.saga.openapi.Text;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param amount in minor units of the order's currency
  * @param reason the merchant's own words; optional
  * @param restock units that go back into stock; optional
- * @param alreadyReturned what the caller knows to have gone back to the payer, or to be pending; optional. If it is more, nothing is refunded
+ * @param alreadyReturned what the caller knows to have gone back to the payer, or to be pending; optional. If more has gone back, nothing is refunded
+ * @param replaces the failed refunds that this one retries, each with the part of the amount that is meant for it; empty for a new return; optional
  */
 public record RefundRequest(
         @Text(pattern = Names.PATTERN, minLength = 1, maxLength = Names.LONGEST) @Nullable
@@ -25,7 +28,8 @@ public record RefundRequest(
         @Nullable Long amount,
         @Text(maxLength = LONGEST_REASON) @Nullable String reason,
         @Nullable List<@Nullable Line> restock,
-        @Nullable Long alreadyReturned) {
+        @Nullable Long alreadyReturned,
+        @Nullable Map<String, @Nullable Long> replaces) {
 
     /** Without a condition. */
     public RefundRequest(
@@ -33,7 +37,7 @@ public record RefundRequest(
             @Nullable Long amount,
             @Nullable String reason,
             @Nullable List<@Nullable Line> restock) {
-        this(refundNo, amount, reason, restock, null);
+        this(refundNo, amount, reason, restock, null, null);
     }
 
     private static final int MOST_LINES = 100;
@@ -61,7 +65,25 @@ public record RefundRequest(
         if (alreadyReturned != null) {
             check.atLeast(0, "alreadyReturned", alreadyReturned);
         }
-        return check.failed() ? check.invalid() : new Validation.Valid<>(new RefundTerms(number, back, why, merged));
+        Map<String, Long> parts = replaces == null ? null : parts(replaces, back, check);
+        return check.failed()
+                ? check.invalid()
+                : new Validation.Valid<>(new RefundTerms(number, back, why, merged, parts));
+    }
+
+    private static Map<String, Long> parts(Map<String, @Nullable Long> given, long amount, Validator check) {
+        var parts = new HashMap<String, Long>();
+        long left = amount;
+        for (String refundNo : check.entries(0, MOST_LINES, "replaces", List.copyOf(given.keySet()))) {
+            long part = check.atLeast(1, "replaces", given.get(refundNo));
+            if (part > left) {
+                check.reject("replaces", "must not add up to more than amount");
+                break;
+            }
+            left -= Math.max(0, part);
+            parts.merge(check.number("replaces", refundNo), part, Long::sum);
+        }
+        return parts;
     }
 
     private List<RestockLine> merged(Validator check) {

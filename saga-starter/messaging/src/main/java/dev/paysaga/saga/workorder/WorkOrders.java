@@ -129,6 +129,11 @@ public final class WorkOrders {
                 id);
     }
 
+    /** Records which refund the decision about an open work order has chosen. */
+    public void narrow(UUID id, String refundNo) {
+        jdbc.update("update work_orders set refund_no = ? where id = ? and status = 'OPEN'", refundNo, id);
+    }
+
     /** Stores or replaces the subjects of work orders, by their ids. */
     public void describe(Map<UUID, Subject> subjects) {
         if (!subjects.isEmpty()) {

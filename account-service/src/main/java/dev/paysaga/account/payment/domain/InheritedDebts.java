@@ -1,0 +1,82 @@
+package dev.paysaga.account.payment.domain;
+
+import dev.paysaga.account.payment.domain.RefundPurpose.Basis;
+import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.events.RefundKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Gives purposes to the refunds that releases up to 0.5.0 have stored, before or during an upgrade. Those keep one sum per payment, and
+ * count each later refund as a retry. The purposes grant the same sum, so the balance and its work order stay.
+ */
+final class InheritedDebts {
+
+    private InheritedDebts() {}
+
+    /** The stored purposes, completed for what an earlier release has changed. */
+    static List<RefundPurpose> purposes(Payment payment) {
+        if (!(payment.card() instanceof Card card)) {
+            return List.of();
+        }
+        List<RefundPurpose> stored = card.purposes().refunds();
+        if (payment.refunds().isEmpty() || payment.isUnwanted()) {
+            return stored;
+        }
+        var known = new RefundDebts(payment, stored);
+        List<PaymentRefund> unknown = payment.refunds().stream()
+                .filter(refund -> known.purpose(refund.refundNo()) == null)
+                .toList();
+        // Without a new refund, release 0.5.0 can only have written the debts off.
+        return unknown.isEmpty() && (card.promises().promised() > 0 || !known.hasHistory())
+                ? stored
+                : complete(known, unknown, payment).purposes();
+    }
+
+    private static RefundDebts complete(RefundDebts known, List<PaymentRefund> unknown, Payment payment) {
+        PaymentBalance balance = payment.balance();
+        long granted = Math.max(balance.promised(), balance.returning() - balance.chargedBack() - balance.unintended());
+        boolean tracked = balance.promised() > 0 || payment.requireCard().debt().number() > 0;
+        RefundDebts debts = known.with(unknown.stream().map(refund -> asNewReturn(refund, tracked)));
+        for (PaymentRefund refund : unknown) {
+            debts = asRetry(refund.refundNo(), debts.granted() - granted, debts);
+        }
+        return waiving(debts.granted() - granted, debts);
+    }
+
+    private static RefundPurpose asNewReturn(PaymentRefund refund, boolean tracked) {
+        Basis basis = tracked || refund.isClaimed() ? Basis.ASSUMED : Basis.UNTRACKED;
+        return RefundPurpose.of(
+                refund.refundNo(), refund.amount(), Map.of(), basis, refund.kind() != RefundKind.REQUESTED);
+    }
+
+    /** The refund replaces earlier debts, oldest first, as far as the purposes grant too much. */
+    private static RefundDebts asRetry(String refundNo, long excess, RefundDebts debts) {
+        RefundPurpose retry = debts.known(refundNo);
+        long left = debts.isVoid(retry) ? 0 : Math.min(excess, retry.amount());
+        var replaces = new HashMap<String, Long>();
+        for (RefundPurpose debt : debts.debts().toList()) {
+            long part = Math.min(left, debts.open(debt));
+            if (part > 0 && debts.isAfter(refundNo, debt.refundNo())) {
+                replaces.put(debt.refundNo(), part);
+                left -= part;
+            }
+        }
+        return debts.with(Stream.of(retry.replacing(replaces, 0)));
+    }
+
+    /** Waives open debts, oldest first. What is left was paid although it was waived or replaced. */
+    private static RefundDebts waiving(long excess, RefundDebts debts) {
+        List<RefundPurpose> all = debts.debts().toList();
+        RefundDebts next = debts;
+        long left = Math.max(0, excess);
+        for (RefundPurpose debt : all) {
+            long part = debt.equals(all.getLast()) ? left : Math.clamp(debts.open(debt), 0, left);
+            next = next.with(Stream.of(debt.waiving(part)));
+            left -= part;
+        }
+        return next;
+    }
+}

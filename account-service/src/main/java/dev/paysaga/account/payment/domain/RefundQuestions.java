@@ -1,0 +1,96 @@
+package dev.paysaga.account.payment.domain;
+
+import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
+import dev.paysaga.account.suspense.domain.ResolutionAction;
+import dev.paysaga.events.ResolveWorkOrder;
+import dev.paysaga.saga.ImpossibleTransition;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one REFUND_UNCLEAR work order open while {@link RefundDebts} has a question, and passes the answers on. */
+final class RefundQuestions {
+
+    private RefundQuestions() {}
+
+    /** @param asked null if no refund is unclear */
+    static void follow(@Nullable RefundPurpose asked, CardChange change) {
+        UUID open = change.card().purposes().asked();
+        UUID next = asked == null
+                ? null
+                : AccountWorkOrder.idOf(Kind.REFUND_UNCLEAR, change.before().orderId(), key(asked));
+        if (Objects.equals(open, next)) {
+            return;
+        }
+        if (open != null) {
+            Payment payment = change.before();
+            change.put(new AccountWorkOrder(
+                            open, Kind.REFUND_UNCLEAR, payment.orderId(), payment.merchantId(), null, null, 0, "", null)
+                    .settled("the answer no longer matters"));
+        }
+        remember(next, change);
+        if (asked != null) {
+            change.put(workOrder(asked, change.payment()));
+        }
+    }
+
+    static void remember(@Nullable UUID open, CardChange change) {
+        change.put(new Card.Purposes(change.card().purposes().refunds(), open));
+    }
+
+    /**
+     * RETRY says that the refund repeats another, and RETURN that it is a new return.
+     *
+     * @param named the refund that the command names; null if it names none
+     * @return the refund that it repeats; null for a new return
+     */
+    static @Nullable String answer(ResolveWorkOrder command, @Nullable String named, CardChange change) {
+        if (!command.getWorkOrderId().equals(change.card().purposes().asked())) {
+            return null;
+        }
+        remember(null, change);
+        RefundDebts debts = change.debts();
+        if (!(debts.question() instanceof RefundPurpose asked)) {
+            return null; // an older replica has failed the refund
+        }
+        Long amount = Objects.equals(command.getAmount(), 0L) ? null : command.getAmount();
+        if (ResolutionAction.of(command.getAction()) == ResolutionAction.RETRY) {
+            String repeated = named == null ? onlyDebt(asked, debts) : named;
+            change.put(debts.answeredRetry(repeated, amount));
+            return repeated;
+        }
+        if (named != null || amount != null) {
+            throw new ImpossibleTransition("a new return, which repeats no refund", "a refundNo or an amount");
+        }
+        change.put(debts.answeredNew());
+        return null;
+    }
+
+    private static String onlyDebt(RefundPurpose asked, RefundDebts debts) {
+        Collection<String> failed = debts.debts()
+                .filter(debt -> debts.unclear(debt) == 0)
+                .map(RefundPurpose::refundNo)
+                .toList();
+        if (failed.size() != 1) {
+            throw new ImpossibleTransition(
+                    "refund " + asked.refundNo() + ", which could repeat any of " + failed, "RETRY without a refundNo");
+        }
+        return failed.iterator().next();
+    }
+
+    /** Each answer lowers what is unclear, so no id comes back. */
+    private static String key(RefundPurpose asked) {
+        return asked.refundNo() + "/" + asked.unclear();
+    }
+
+    private static AccountWorkOrder workOrder(RefundPurpose asked, Payment payment) {
+        return CardWorkOrders.withoutMoney(
+                Kind.REFUND_UNCLEAR,
+                payment,
+                key(asked),
+                PaymentWorkOrders.subject(payment, asked.unclear(), asked.byStaff() ? "BY_STAFF" : "BY_SHOP"),
+                RefundStory.question(asked, payment));
+    }
+}

@@ -1,0 +1,177 @@
+package dev.paysaga.simulation;
+
+import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.payment.domain.Card;
+import dev.paysaga.account.payment.domain.CardCall;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
+import dev.paysaga.events.RefundKind;
+import dev.paysaga.simulation.AccountRole.Money;
+import dev.paysaga.simulation.Entitlement.Entry;
+import dev.paysaga.simulation.Returns.Sender;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges each refund that Paysaga sends or refuses, and each debt that staff settle, by the payer's {@link Entitlement} at that moment.
+ * Every step gets a verdict. The exceptions are those that docs/failed-refunds.md lists as limits, and each needs an open question.
+ */
+final class RefundVerdicts {
+
+    private final Card card;
+    private final ProviderBooks books;
+    private final Pocket pocket;
+    private final Entitlement due;
+    private final boolean asking;
+
+    RefundVerdicts(Money money, ProviderBooks books, Pocket pocket) {
+        this.card = money.payment().requireCard();
+        this.books = books;
+        this.pocket = pocket;
+        this.due = new Entitlement(money.payment(), books, pocket);
+        this.asking = money.firstOpen(Kind.REFUND_UNCLEAR).isPresent();
+    }
+
+    Pocket sent(CardCall call) {
+        boolean twice = parts(call).stream().anyMatch(part -> part.amount() > due.lacks(part.item()));
+        return pocket.judged(excess("Paysaga sends", call.amount()))
+                .judged(twice && !(asking && cannotBeRecognized(call)) ? call.number() + " pays a return twice" : null);
+    }
+
+    /** An unstated duplicate that looks like another return. */
+    private boolean cannotBeRecognized(CardCall call) {
+        Sender sender = Sender.of(call.number());
+        boolean inPartsOrCombined = due.entries().stream()
+                .map(Entry::parts)
+                .anyMatch(parts -> parts.size() > 1
+                        || parts.getFirst().amount() < parts.getFirst().price());
+        boolean equalDebtIsOpen = due.entries().stream()
+                .anyMatch(entry -> entry.failed()
+                        && entry.amount() == call.amount()
+                        && due.lacks(entry.parts().getFirst().item()) >= call.amount());
+        String item = parts(call).getFirst().item();
+        boolean copied = !pocket.vouchers().contains(item)
+                && due.entries().stream()
+                        .filter(entry -> entry.number().equals(call.number())
+                                || entry.paying() && Meant.isFor(item, entry.number()) && wasSentFirst(entry, call))
+                        .anyMatch(entry ->
+                                Sender.of(entry.number()) instanceof Sender any && any.copiesAlreadyReturned());
+        return sender != null && sender != Sender.STATING && (inPartsOrCombined || equalDebtIsOpen || copied);
+    }
+
+    /** Whether it was requested after the call, and has overtaken it. */
+    private boolean wasSentFirst(Entry entry, CardCall call) {
+        return later(call).stream().anyMatch(other -> other.number().equals(entry.number()));
+    }
+
+    private List<CardCall> later(CardCall call) {
+        return card.calls().stream()
+                .dropWhile(other -> !other.id().equals(call.id()))
+                .skip(1)
+                .toList();
+    }
+
+    /** For a refund that Paysaga refuses by itself. */
+    Pocket refused(CardCall call) {
+        if ("CHARGE_DISPUTED".equals(call.refusal())) {
+            return pocket.judged(books.disputed().size() == 1 ? null : call.number() + " is refused without a dispute");
+        }
+        List<CardCall> later = later(call);
+        List<CardCall> inFlight = card.calls().stream()
+                .filter(other ->
+                        other.kind() == CardCall.Kind.REFUND && other.open() && other.state() != CardCall.State.REFUSED)
+                .filter(other -> made(other).findAny().isEmpty() && (other.sends() > 0 || !later.contains(other)))
+                .toList();
+        long back = books.returning()
+                + pocket.paidElsewhere()
+                + inFlight.stream().mapToLong(CardCall::amount).sum();
+        long unknownToCaller = later.stream()
+                .filter(other -> inFlight.contains(other)
+                        || made(other).anyMatch(refund -> refund.status() != Snapshot.RefundStatus.FAILED))
+                .mapToLong(CardCall::amount)
+                .sum();
+        if (parts(call).isEmpty()
+                || back + call.amount() > books.captured()
+                || card.promises().limits().get(call.number()) instanceof Long limit
+                        && back - unknownToCaller + call.amount() > limit) {
+            return pocket.declining(call.number());
+        }
+        boolean twice = parts(call).stream()
+                .anyMatch(part -> part.amount() + meantFor(part.item(), inFlight) > due.lacks(part.item()));
+        boolean waitsForStaff = asking && (Sender.of(call.number()) == Sender.STATING || looksLikeStaleRetry(call));
+        return pocket.judged(twice || waitsForStaff ? null : call.number() + " is due, and is refused");
+    }
+
+    /** Whether it has the amount of a failed refund, and someone else than the shop's program has paid or waived something. */
+    private boolean looksLikeStaleRetry(CardCall call) {
+        boolean equalFailure = due.entries().stream()
+                .anyMatch(entry -> entry.failed()
+                        && (entry.amount() == call.amount()
+                                || entry.parts().stream().anyMatch(part -> part.amount() == call.amount())));
+        boolean staffHaveActed = !pocket.settled().isEmpty()
+                || due.entries().stream().anyMatch(entry -> !entry.failed() && !Sender.isReleasedShop(entry.number()));
+        return equalFailure && staffHaveActed;
+    }
+
+    /**
+     * Staff pay elsewhere, or give a voucher.
+     *
+     * @param shown the amount by failed refund, as the work order listed it; empty for a canceled order
+     */
+    Pocket settled(long amount, Map<String, Long> shown, boolean paid, boolean all) {
+        long total = paid || !all ? amount : amount + due.beyondPayment();
+        var byItem = new HashMap<String, Long>();
+        long left = total;
+        for (Map.Entry<String, Long> debt : shown.entrySet()) {
+            List<String> items = Meant.by(debt.getKey(), 1).reversed().stream()
+                    .map(Meant::item)
+                    .toList();
+            left -= spread(debt.getValue(), items, byItem);
+        }
+        left -= all ? spread(left, due.items(), byItem) : 0;
+        Pocket judged = pocket.judged(left > 0 && !shown.isEmpty() ? "staff make a return good twice" : null);
+        return paid
+                ? judged.judged(excess("the payer is paid", amount)).paid(amount, byItem)
+                : judged.waiving(total, byItem);
+    }
+
+    private long spread(long amount, List<String> items, Map<String, Long> byItem) {
+        long left = amount;
+        for (String item : items) {
+            long part = Math.min(left, due.lacks(item) - byItem.getOrDefault(item, 0L));
+            if (part > 0) {
+                byItem.merge(item, part, Long::sum);
+                left -= part;
+            }
+        }
+        return amount - left;
+    }
+
+    @Nullable
+    String excess(String what, long amount) {
+        long back = books.returning() + pocket.paidElsewhere();
+        return back + amount <= books.captured()
+                ? null
+                : what + " " + amount + " after " + back + " of " + books.captured() + " went back";
+    }
+
+    private Stream<Snapshot.Refund> made(CardCall call) {
+        return books.refunds().stream().filter(refund -> call.id().equals(refund.callId()));
+    }
+
+    private static long meantFor(String item, List<CardCall> calls) {
+        return Meant.sum(calls.stream()
+                .flatMap(call -> parts(call).stream())
+                .filter(part -> part.item().equals(item))
+                .toList());
+    }
+
+    /** The refund of a canceled order is for no item. */
+    private static List<Meant> parts(CardCall call) {
+        return RefundKind.of(call.number()) == RefundKind.REQUESTED
+                ? Meant.by(call.number(), call.amount())
+                : List.of();
+    }
+}

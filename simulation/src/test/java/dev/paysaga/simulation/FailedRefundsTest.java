@@ -1,0 +1,119 @@
+package dev.paysaga.simulation;
+
+import static dev.paysaga.simulation.PaymentWorld.Option.ALL_RETURNED;
+import static dev.paysaga.simulation.PaymentWorld.Option.CLAIM;
+import static dev.paysaga.simulation.PaymentWorld.Option.COPYING_SHOP;
+import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_REFUND;
+import static dev.paysaga.simulation.PaymentWorld.Option.DISPUTE;
+import static dev.paysaga.simulation.PaymentWorld.Option.EQUAL_RETURNS;
+import static dev.paysaga.simulation.PaymentWorld.Option.FAILING_REFUNDS;
+import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
+import static dev.paysaga.simulation.PaymentWorld.Option.LATE_FAILURES;
+import static dev.paysaga.simulation.PaymentWorld.Option.ODD_RETRIES;
+import static dev.paysaga.simulation.PaymentWorld.Option.OPERATOR;
+import static dev.paysaga.simulation.PaymentWorld.Option.PENDING_IN_DASHBOARD;
+import static dev.paysaga.simulation.PaymentWorld.Option.PROMPT;
+import static dev.paysaga.simulation.PaymentWorld.Option.RELEASED_SHOP;
+import static dev.paysaga.simulation.PaymentWorld.Option.RESTORE;
+import static dev.paysaga.simulation.PaymentWorld.Option.STATING;
+import static dev.paysaga.simulation.PaymentWorld.Option.UNEQUAL_RETURNS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.explorer.Exploration;
+import dev.paysaga.explorer.Explorer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A payer returns two items, refunds fail, and everyone retries. See {@link Returns} and {@link RefundVerdicts}. */
+class FailedRefundsTest {
+
+    private static final Logger log = LoggerFactory.getLogger(FailedRefundsTest.class);
+
+    private static final PaymentWorld PAID = PaymentWorld.ofOneCardOrder().and(IN_TIME, LATE_FAILURES);
+
+    static final PaymentWorld SECOND_ITEM = PAID.refunds(2).and(UNEQUAL_RETURNS, RELEASED_SHOP);
+    static final PaymentWorld SHOP_AND_CONSOLE = PAID.refunds(3).and(PROMPT, UNEQUAL_RETURNS, RELEASED_SHOP, STATING);
+    static final PaymentWorld SHOP_AND_OPERATOR = PAID.refunds(3).and(PROMPT, UNEQUAL_RETURNS, RELEASED_SHOP, OPERATOR);
+
+    static Stream<PaymentWorld> worlds() {
+        return Stream.of(
+                SECOND_ITEM,
+                PAID.refunds(2).and(PROMPT, EQUAL_RETURNS, RELEASED_SHOP, OPERATOR, STATING),
+                PAID.refunds(2).and(PROMPT, ALL_RETURNED, RELEASED_SHOP, STATING, ODD_RETRIES),
+                PaymentWorld.ofOneCardOrder()
+                        .and(IN_TIME, PROMPT, CLAIM, STATING, PENDING_IN_DASHBOARD, FAILING_REFUNDS));
+    }
+
+    @ParameterizedTest
+    @MethodSource("worlds")
+    void each_return_is_paid_once(PaymentWorld world) {
+        Exploration found = Coverage.explored(world);
+
+        log.info("{}: {}", world, found.summary());
+        holds(found);
+        assertThat(found.exhausted()).isTrue();
+    }
+
+    static Stream<PaymentWorld> deeperWorlds() {
+        PaymentWorld three = PAID.refunds(3).and(PROMPT);
+        return Stream.of(
+                SHOP_AND_CONSOLE,
+                SHOP_AND_OPERATOR,
+                three.and(EQUAL_RETURNS, RELEASED_SHOP, DASHBOARD_REFUND),
+                three.and(EQUAL_RETURNS, COPYING_SHOP, OPERATOR),
+                three.and(ALL_RETURNED, RELEASED_SHOP, ODD_RETRIES),
+                PAID.refunds(2).and(ALL_RETURNED, RELEASED_SHOP, STATING, ODD_RETRIES));
+    }
+
+    @ParameterizedTest
+    @MethodSource("deeperWorlds")
+    @Tag("nightly")
+    void also_with_a_third_refund_or_slow_events(PaymentWorld world) {
+        Exploration found = Explorer.exhaust(world.choreography(), 10_000_000);
+
+        log.info("{}: {}", world, found.summary());
+        holds(found);
+        assertThat(found.exhausted()).isTrue();
+    }
+
+    static Stream<PaymentWorld> largeWorlds() {
+        PaymentWorld everyone = PAID.refunds(5)
+                .and(
+                        RELEASED_SHOP,
+                        COPYING_SHOP,
+                        OPERATOR,
+                        STATING,
+                        DASHBOARD_REFUND,
+                        PENDING_IN_DASHBOARD,
+                        FAILING_REFUNDS);
+        return Stream.of(UNEQUAL_RETURNS, EQUAL_RETURNS, ALL_RETURNED)
+                .map(everyone::and)
+                .flatMap(world -> Stream.of(
+                        world.and(PROMPT, ODD_RETRIES),
+                        world.providerFaults(2).and(PROMPT),
+                        world.providerFaults(1).redelivered(1).and(DISPUTE, RESTORE)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("largeWorlds")
+    void also_on_random_walks_with_everyone_and_faults(PaymentWorld world) {
+        holds(Explorer.walk(world.choreography(), 1, 60));
+    }
+
+    @ParameterizedTest
+    @MethodSource("largeWorlds")
+    @Tag("nightly")
+    void also_on_many_more_walks(PaymentWorld world) {
+        holds(Explorer.walk(world.choreography(), 2, 1_500));
+    }
+
+    private static void holds(Exploration found) {
+        assertThat(found.violation())
+                .as(() -> found.violation() == null ? "" : found.violation().story())
+                .isNull();
+    }
+}
