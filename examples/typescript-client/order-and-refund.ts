@@ -66,7 +66,7 @@ console.log(`${paid.status} ${paid.capturedAmount}, wallet ${await balance()}`);
 
 await ok(paysaga.POST("/v1/orders/{orderId}/refunds", {
   params: { header: newKey(), path: { orderId } },
-  body: { refundNo: "R-1", amount: paid.capturedAmount, restock: [{ sku, quantity: 2 }] },
+  body: { refundNo: "R-1", amount: paid.capturedAmount, replaces: {}, restock: [{ sku, quantity: 2 }] },
 }));
 const refunded = await awaitStatus(orderId, "REFUNDED");
 console.log(`${refunded.status} ${refunded.refundedAmount}, wallet ${await balance()}`);

@@ -25,7 +25,7 @@ async function until(condition) {
 }
 
 function newBasket(id, total) {
-  baskets.set(id, { id, total, currency: 'EUR', revision: 1, title: 'Tea & cups', payment: null });
+  baskets.set(id, { id, total, currency: 'EUR', revision: 1, title: 'Tea & cups', payment: null, refunds: [] });
   return baskets.get(id);
 }
 
@@ -46,9 +46,36 @@ await until(() => basket.payment?.status === 'PAID');
 assert.deepEqual([basket.payment.amount, basket.payment.metadata.revision], [1590, '2']);
 assert.equal(await guide.checkOut(basket), 'https://shop.example/baskets/B%2017%2F%C3%BC?already-paid');
 
-assert.equal((await guide.refund(basket, 'R-1', 500)).status, 'COMPLETED');
-assert.equal((await guide.refund(basket, 'R-1', 500)).status, 'COMPLETED');
+function record(refundNo, returnId, amount) {
+  basket.refunds.push({ refundNo, returnId, amount, status: 'REQUESTED' });
+  return guide.refund(basket, refundNo);
+}
+
+assert.equal((await record('R-1', 1, 500)).status, 'COMPLETED');
+assert.equal((await guide.refund(basket, 'R-1')).status, 'COMPLETED');
 await until(() => basket.payment.refundedAmount === 500);
+await assert.rejects(record('R-1-again', 1, 500), /has not failed/);
+basket.refunds.pop();
+
+// The refund fails. A second item leaves its debt, and its retry pays that.
+await fetch(process.env.SANDBOX_DASHBOARD, { method: 'POST', body: JSON.stringify({ action: 'FAIL_REFUND', page: second }) });
+await until(() => basket.refunds[0].status === 'FAILED');
+assert.equal((await record('R-2', 2, 100)).status, 'COMPLETED');
+await until(() => basket.payment.refundedAmount === 100 && basket.payment.payerBalance.owedToPayer === 500);
+assert.deepEqual((await record('R-1-2', 1, 500)).replaces, { 'R-1': 500 });
+await until(() => basket.payment.refundedAmount === 600 && basket.payment.payerBalance.owedToPayer === 0);
+
+// Every response to a refund is lost. As Medusa does, the shop deletes its record, and staff try again under a new number.
+const direct = globalThis.fetch;
+globalThis.fetch = async (url, request) => {
+  const response = await direct(url, request);
+  return request.method === 'POST' ? new Response('', { status: 504, headers: { 'Retry-After': '0.01' } }) : response;
+};
+await assert.rejects(record('R-3', 3, 300), /unavailable/);
+globalThis.fetch = direct;
+basket.refunds.pop();
+await assert.rejects(record('R-4', 4, 300), (error) => error.problem.type.endsWith('order-changed'));
+await until(() => basket.payment.refundedAmount === 900);
 
 // Two tabs check out at once, and the customer pays on every page that appears.
 const other = newBasket('B-18', 700);

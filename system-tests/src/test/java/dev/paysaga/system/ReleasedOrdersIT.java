@@ -143,25 +143,48 @@ final class ReleasedOrdersIT {
         assertThat(refundedByProvider(number)).isEqualTo(300);
     }
 
+    /** Each retry is of R-1, and unstated, as a program for that release sends it. */
     @ParameterizedTest
-    @CsvSource({"refund-owed, 300, 300", "refund-retried-in-part, 200, 300", "refund-two-failed, 500, 500"})
-    void a_new_refund_pays_an_open_debt(String number, long amount, long returned) throws Exception {
+    @CsvSource({"refund-owed, 300, 300, 0", "refund-retried-in-part, 200, 300, 0", "refund-two-failed, 300, 300, 200"})
+    void an_unstated_retry_is_paid_and_staff_confirm_it(String number, long amount, long returned, long owed)
+            throws Exception {
         assertThat(refund(number, "\"amount\": " + amount).statusCode()).isEqualTo(202);
+        eventually(() -> assertThat(debt(number)).isEqualTo("REFUND_UNCLEAR " + amount));
 
-        awaitBalance(number, returned, 0, "");
+        resolve(number, "{\"action\": \"RETRY\", \"refundNo\": \"R-1\"}");
+
+        awaitBalance(number, returned, owed, owed == 0 ? "" : "REFUND_OWED " + owed);
         assertThat(refundedByProvider(number)).isEqualTo(returned);
+    }
+
+    @Test
+    void a_second_item_leaves_the_debt_and_a_stated_retry_pays_it() throws Exception {
+        String number = "refund-owed-2";
+
+        assertThat(refund(number, "\"amount\": 400, \"replaces\": {}").statusCode())
+                .isEqualTo(202);
+        awaitBalance(number, 400, 300, "REFUND_OWED 300");
+        assertThat(refund(number, "\"amount\": 300, \"replaces\": {\"R-1\": 300}")
+                        .statusCode())
+                .isEqualTo(202);
+
+        awaitBalance(number, 700, 0, "");
+    }
+
+    @Test
+    void a_retry_after_a_write_off_is_not_sent() throws Exception {
+        assertThat(refund("refund-waived", "\"amount\": 300").statusCode()).isEqualTo(202);
+
+        awaitBalance("refund-waived", 0, 0, "REFUND_UNCLEAR 300");
+        resolve("refund-waived", "{\"action\": \"RETRY\"}");
+        awaitBalance("refund-waived", 0, 0, "");
+        assertThat(refundedByProvider("refund-waived")).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({"refund-failed-twice, PAY_OUT, 300", "refund-refused, WRITE_OFF, 0", "ideal-canceled, PAY_OUT, 1000"})
     void staff_can_end_an_open_debt(String number, String action, long returned) throws Exception {
-        String workOrder = openWorkOrders(number).getFirst().path("id").asString();
-
-        json(post(
-                "account",
-                "/v1/work-orders/" + workOrder + "/resolution",
-                operator(),
-                "{\"action\": \"" + action + "\"}"));
+        resolve(number, "{\"action\": \"" + action + "\"}");
 
         awaitBalance(number, returned, 0, "");
         assertThat(refundedByProvider(number)).isZero();
@@ -183,6 +206,8 @@ final class ReleasedOrdersIT {
         assertThat(refund(number, "\"amount\": 200, \"alreadyReturned\": 300").statusCode())
                 .isEqualTo(202);
 
+        awaitBalance(number, 500, 0, "REFUND_UNCLEAR 200");
+        resolve(number, "{\"action\": \"RETURN\"}");
         awaitBalance(number, 500, 0, "");
         assertThat(refundedByProvider(number)).isEqualTo(200);
     }
@@ -263,6 +288,11 @@ final class ReleasedOrdersIT {
     private HttpResponse<String> refund(String number, String fields) throws Exception {
         String body = "{\"refundNo\": \"" + UUID.randomUUID() + "\", " + fields + "}";
         return post("order", "/v1/orders/" + id(number) + "/refunds", merchant(), body);
+    }
+
+    private void resolve(String number, String decision) throws Exception {
+        String workOrder = openWorkOrders(number).getFirst().path("id").asString();
+        json(post("account", "/v1/work-orders/" + workOrder + "/resolution", operator(), decision));
     }
 
     private void awaitStatus(String number, String status) {

@@ -65,13 +65,15 @@ class ShopGuideIT {
                                     .orElseThrow()
                                     .group(),
                     "SETUP_TOKEN=" + CardShop.SERVICES.token(merchant, List.of("notifications:write")),
+                    "SANDBOX_DASHBOARD=" + CardShop.STACK.ports().sandboxUrl() + "/_sandbox/accounts/" + merchant
+                            + "/dashboard",
                     "sh",
                     "-c",
                     "cd \"$0\" && npm install --no-fund --no-audit --prefer-offline --prefix . standardwebhooks@1.4.1 && node customer.mjs",
                     folder.toString());
 
             assertThat(result.code()).as(result.output()).isZero();
-            assertThat(shop.provider.books().net("EUR")).isEqualTo(1590 - 500 + 700);
+            assertThat(shop.provider.books().net("EUR")).isEqualTo(1590 - 500 - 100 - 300 + 700);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.TestMethod;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -48,7 +49,40 @@ class DebtsIT extends CardTestBase {
         eventually(() -> assertThat(payment(order).path("refunds").findValuesAsString("reason"))
                 .contains("REFUNDED_ELSEWHERE"));
         assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
-        assertThat(debts(order)).isEmpty();
+        assertThat(debts(order)).containsExactly("REFUND_UNCLEAR T-1 300");
+        resolve(order, "RETURN").expectStatus().isOk();
+        assertThat(debts(order)).containsExactly("REFUND_OWED T-1 300");
+    }
+
+    @Test
+    void a_decision_about_one_debt_does_not_pass_as_that_about_another() {
+        UUID order = paidBy(TestMethod.IDEAL_NO_REFUND);
+        poll(refund(order, "R1", "EUR", 300));
+        awaitDebts(order, "REFUND_OWED T-1 300");
+        poll(new RefundRequested(order, merchant, "R2", "EUR", 400L, null, List.of(), null, Map.of(), null));
+        awaitDebts(order, "REFUND_OWED T-1 700");
+        String resolution = "/v1/work-orders/" + openWorkOrders(order).getFirst() + "/resolution";
+
+        post(OPS, resolution, "{'action': 'PAY_OUT', 'amount': 400}")
+                .expectStatus()
+                .isEqualTo(422);
+        post(OPS, resolution, "{'action': 'PAY_OUT', 'refundNo': 'R3'}")
+                .expectStatus()
+                .isEqualTo(422);
+        post(OPS, resolution, "{'action': 'PAY_OUT', 'refundNo': 'R2'}")
+                .expectStatus()
+                .isOk();
+        post(OPS, resolution, "{'action': 'PAY_OUT', 'refundNo': 'R2'}")
+                .expectStatus()
+                .isOk();
+        post(OPS, resolution, "{'action': 'PAY_OUT', 'refundNo': 'R1'}")
+                .expectStatus()
+                .isEqualTo(422);
+        post(OPS, resolution, "{'action': 'PAY_OUT'}").expectStatus().isEqualTo(422);
+
+        assertThat(debts(order)).containsExactly("REFUND_OWED T-1 300");
+        assertThat(merchantBalance()).isEqualTo(600);
+        assertThat(payment(order).path("refunds").findValuesAsString("owed")).containsExactly("300", "0", "0");
     }
 
     @Test
@@ -64,6 +98,8 @@ class DebtsIT extends CardTestBase {
 
         resolve(order, "PAY_OUT").expectStatus().isEqualTo(409);
 
+        assertThat(debts(order)).containsExactly("REFUND_UNCLEAR T-1 100");
+        resolve(order, "RETRY").expectStatus().isOk();
         assertThat(debts(order)).containsExactly("REFUND_OWED T-1 200");
         awaitBalance(900);
     }
@@ -120,6 +156,8 @@ class DebtsIT extends CardTestBase {
         upkeep.run();
         workers.start();
 
+        awaitDebts(order, "REFUND_UNCLEAR T-1 100");
+        resolve(order, "RETRY").expectStatus().isOk();
         awaitDebts(order, "REFUND_OWED T-1 200");
         assertThat(jdbc.sql("select balance_stale from card_payments where order_id = ?")
                         .param(order)

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  */
 final class InheritedDebts {
 
+    /** Those releases did not record who requested a refund, but their console numbered its own with this prefix. */
+    private static final String CONSOLE = "console-";
+
     private InheritedDebts() {}
 
     /** The stored purposes, completed for what an earlier release has changed. */
@@ -49,7 +52,11 @@ final class InheritedDebts {
     private static RefundPurpose asNewReturn(PaymentRefund refund, boolean tracked) {
         Basis basis = tracked || refund.isClaimed() ? Basis.ASSUMED : Basis.UNTRACKED;
         return RefundPurpose.of(
-                refund.refundNo(), refund.amount(), Map.of(), basis, refund.kind() != RefundKind.REQUESTED);
+                refund.refundNo(),
+                refund.amount(),
+                Map.of(),
+                basis,
+                refund.kind() != RefundKind.REQUESTED || refund.refundNo().startsWith(CONSOLE));
     }
 
     /** The refund replaces earlier debts, oldest first, as far as the purposes grant too much. */

@@ -192,8 +192,7 @@ public final class RefundDebts {
             }
             return with(Stream.of(RefundPurpose.of(refundNo, amount, origins(stated), Basis.STATED, byStaff)));
         }
-        Long alreadyReturned = event.getMostReturned() instanceof Long most ? Long.valueOf(most - amount) : null;
-        return unstated(refundNo, amount, byStaff, alreadyReturned);
+        return unstated(refundNo, amount, byStaff);
     }
 
     /**
@@ -205,11 +204,11 @@ public final class RefundDebts {
         if (isRestored(refundNo, amount)) {
             return this;
         }
-        if (twin != null && purposes.get(twin) instanceof RefundPurpose request) {
+        if (twin != null && purposes.get(twin) instanceof RefundPurpose same) {
             Map<String, Long> replaces = origins(Map.of(twin, amount));
-            return with(Stream.of(RefundPurpose.of(refundNo, amount, replaces, Basis.STATED, request.byStaff())));
+            return with(Stream.of(RefundPurpose.of(refundNo, amount, replaces, Basis.STATED, same.byStaff())));
         }
-        return unstated(refundNo, amount, true, null);
+        return unstated(refundNo, amount, true);
     }
 
     /** A caller need not know that staff have tried the same return in the dashboard, so its "new return" is not trusted then. */
@@ -246,16 +245,16 @@ public final class RefundDebts {
             boolean takenForNew =
                     purpose.basis() != Basis.GUESSED && purpose.replaces().isEmpty();
             if (takenForNew && purpose.waived() == 0 && !isVoid(purpose) && mayRepeat.test(purpose)) {
-                next = next.unstated(purpose.refundNo(), purpose.amount(), purpose.byStaff(), null);
+                next = next.unstated(purpose.refundNo(), purpose.amount(), purpose.byStaff());
             }
         }
         return next;
     }
 
-    private RefundDebts unstated(String refundNo, long amount, boolean byStaff, @Nullable Long alreadyReturned) {
+    private RefundDebts unstated(String refundNo, long amount, boolean byStaff) {
         RefundDebts others = without(List.of(refundNo));
         boolean certain = !others.hasHistory() || others.isAllTheRest(amount);
-        Map<String, Long> replaces = certain ? others.spread(amount) : others.guess(amount, byStaff, alreadyReturned);
+        Map<String, Long> replaces = certain ? others.spread(amount) : others.guess(amount, byStaff, false);
         return others.with(Stream.of(
                 RefundPurpose.of(refundNo, amount, replaces, certain ? Basis.ASSUMED : Basis.GUESSED, byStaff)));
     }
@@ -263,14 +262,15 @@ public final class RefundDebts {
     /**
      * Guesses again for a request that is about to be sent, since the inquiry may have shown other refunds and failures.
      *
+     * @param informed whether its alreadyReturned covers all money that has gone back. That says nothing about waivers
      * @param unsent the refunds that cannot reach the payer before it
      */
-    RefundDebts beforeSending(String refundNo, @Nullable Long alreadyReturned, Collection<String> unsent) {
+    RefundDebts beforeSending(String refundNo, boolean informed, Collection<String> unsent) {
         if (!(purposes.get(refundNo) instanceof RefundPurpose purpose) || purpose.unclear() < purpose.amount()) {
             return this;
         }
         Map<String, Long> guess =
-                without(unsent).without(List.of(refundNo)).guess(purpose.amount(), purpose.byStaff(), alreadyReturned);
+                without(unsent).without(List.of(refundNo)).guess(purpose.amount(), purpose.byStaff(), informed);
         return with(Stream.of(purpose.replacing(guess, purpose.unclear())));
     }
 
@@ -280,26 +280,19 @@ public final class RefundDebts {
                 && debts().allMatch(debt -> open(debt) == own(debt));
     }
 
-    private Map<String, Long> guess(long amount, boolean byStaff, @Nullable Long alreadyReturned) {
+    private Map<String, Long> guess(long amount, boolean byStaff, boolean informed) {
         List<RefundPurpose> equal = debts().filter(debt -> own(debt) == amount).toList();
         List<RefundPurpose> open =
                 equal.stream().filter(debt -> open(debt) >= amount).toList();
         Stream<RefundPurpose> repeated = equal.stream()
                 .filter(debt -> !open.contains(debt))
-                .filter(debt ->
-                        debt.waived() > 0 || !knowsEverything(alreadyReturned) && (byStaff || staffMayHavePaid(debt)));
+                .filter(debt -> debt.waived() > 0 || !informed && (byStaff || staffMayHavePaid(debt)));
         // The debt of an unclear refund is only a guess itself, so it comes last.
         return Stream.of(open.stream().filter(debt -> debt.unclear() == 0), repeated, open.stream())
                 .flatMap(candidates -> candidates)
                 .findFirst()
                 .map(debt -> Map.of(debt.refundNo(), amount))
                 .orElse(Map.of());
-    }
-
-    /** This says nothing about waivers, which are no money that has gone back. */
-    private boolean knowsEverything(@Nullable Long alreadyReturned) {
-        return alreadyReturned != null
-                && alreadyReturned >= returning() + payment.balance().chargedBack();
     }
 
     /** A program knows of its own retries, so its next refund is a new return. It does not know what others have done. */
@@ -309,7 +302,10 @@ public final class RefundDebts {
                         || other.unclear() > 0 && other.amount() == own(debt));
     }
 
-    /** Names the refunds that first granted these parts. A part goes to the named refund's new return, and then to what that one replaced. An unclear refund stays named until its answer. */
+    /**
+     * Names the refunds that first granted these parts. A part goes to the named refund's new return, and then to what that one replaced.
+     * An unclear refund stays named until its answer.
+     */
     private Map<String, Long> origins(Map<String, Long> named) {
         var origins = new HashMap<String, Long>();
         named.forEach((refundNo, amount) -> {

@@ -57,8 +57,7 @@ final class RefundLimits {
         }
         List<String> unsent = unsent().map(CardCall::number).toList();
         if (call.state() == State.PLANNED) {
-            Long alreadyReturned = limit() instanceof Long limit ? Long.valueOf(limit - call.amount() + sent()) : null;
-            change.put(change.debts().beforeSending(call.number(), alreadyReturned, unsent));
+            change.put(change.debts().beforeSending(call.number(), limit() != null, unsent));
         }
         RefundDebts debts = change.debts().without(unsent);
         if (debts.isMadeGood(call.number()) || debts.mustWaitForAnswer(call.number())) {

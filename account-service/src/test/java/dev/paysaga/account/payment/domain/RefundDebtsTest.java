@@ -78,6 +78,7 @@ class RefundDebtsTest {
             shop r 300, fails r, dashboard d 300            | 300 | 0   | shop t 300       |             | d
             shop r 300, fails r                             | 300 | 0   | shop s 300 r=300 |             | s
             shop r 300, fails r                             | 300 | 0   | PAY_OUT          |             |
+            shop r 300, fails r, operator console-2 300     | 300 | 0   | shop t 300       |             | console-2
             shop r 300, fails r, WRITE_OFF                  | 0   | 0   | shop s 300       |             |
             shop r 300, fails r, PAY_OUT                    | 300 | 0   | shop s 300 r=300 |             |
             shop r 300, fails r, PAY_OUT, dashboard d 300   | 300 | 300 | -                |             | d
@@ -142,6 +143,14 @@ class RefundDebtsTest {
         play(given);
 
         assertThatThrownBy(() -> play(when)).isInstanceOf(ImpossibleTransition.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop s 300 r=300, 0", "CAPTURED 1000 r:300:FAILED outd:300:PENDING, 300"})
+    void a_pending_duplicate_is_unintended_once_the_provider_shows_it(String step, long unintended) {
+        play("shop r 300, fails r, WRITE_OFF, unseen " + step);
+
+        assertThat(story.payment.balance().unintended()).isEqualTo(unintended);
     }
 
     @Test

@@ -1,0 +1,141 @@
+package dev.paysaga.system;
+
+import static dev.paysaga.system.CardShop.SERVICES;
+import static dev.paysaga.system.CardShop.accepted;
+import static dev.paysaga.system.CardShop.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import dev.paysaga.stack.client.Answer;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** The shop and its staff retry the failed refund R-1 of an order of 1000, through all services and the real adapter. */
+@OnSharedStack
+class FailedRefundsIT {
+    private static final String RETRY = ", 'replaces': {'R-1': 300}";
+
+    @AutoClose
+    private final CardShop shop = new CardShop();
+
+    private final String operator = SERVICES.token(null, List.of("ops"));
+
+    @AfterAll
+    static void reconciliation_finds_no_difference() {
+        CardShop.assertReconciled();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", RETRY})
+    @Execution(CONCURRENT)
+    void the_shops_retry_after_an_operators_is_not_sent(String stated) {
+        failRefundOf(300);
+        accepted(request(operator, "by-staff", 300, stated));
+        awaitRefund("by-staff", "COMPLETED");
+
+        accepted(request(shop.merchant.token(), "R-2", 300, stated));
+
+        assertThat(awaitRefund("R-2", "FAILED").text("failure")).isEqualTo("REFUNDED_ELSEWHERE");
+        if (stated.isEmpty()) {
+            shop.resolve("REFUND_UNCLEAR", "RETRY");
+            shop.resolve("REFUND_UNCLEAR", "RETRY");
+        }
+        shop.awaitPayerBalance(1000, 300, 0);
+        shop.awaitSettled("PARTIALLY_REFUNDED", 700, "CHARGE", "REFUND", "REFUND_REVERSAL", "REFUND");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void a_retry_after_a_voucher_is_not_sent() {
+        failRefundOf(1000);
+        shop.resolve("REFUND_OWED", "WRITE_OFF");
+
+        accepted(request(shop.merchant.token(), "R-2", 1000, ", 'alreadyReturned': 0"));
+
+        assertThat(awaitRefund("R-2", "FAILED").number("unclear")).isEqualTo(1000);
+        shop.resolve("REFUND_UNCLEAR", "RETRY");
+        shop.awaitPayerBalance(1000, 0, 0);
+        shop.awaitSettled("PAID", 1000, "CHARGE", "REFUND", "REFUND_REVERSAL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", 'replaces': {}"})
+    @Execution(CONCURRENT)
+    void a_second_item_is_paid_and_the_first_stays_owed(String stated) {
+        failRefundOf(300);
+
+        accepted(request(shop.merchant.token(), "R-2", 400, stated));
+
+        awaitRefund("R-2", "COMPLETED");
+        shop.awaitPayerBalance(1000, 400, 300);
+        if (stated.isEmpty()) {
+            assertThat(request(shop.merchant.token(), "early", 300, RETRY).status())
+                    .isEqualTo(409);
+            shop.resolve("REFUND_UNCLEAR", "RETURN");
+            eventually(() -> assertThat(refund("R-2").number("unclear")).isZero());
+        }
+        assertThat(openWorkOrder().at("/subject/amount").asLong()).isEqualTo(300);
+        assertThat(refund("R-1").number("owed")).isEqualTo(300);
+
+        accepted(request(shop.merchant.token(), "R-3", 300, RETRY));
+
+        assertThat(awaitRefund("R-3", "COMPLETED").body().path("replaces")).hasToString("{\"R-1\":300}");
+        shop.awaitPayerBalance(1000, 700, 0);
+        shop.awaitSettled("PARTIALLY_REFUNDED", 300, "CHARGE", "REFUND", "REFUND_REVERSAL", "REFUND", "REFUND");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void a_duplicate_that_staff_canceled_is_asked_about() {
+        shop.paidOrder();
+        accepted(shop.refund(300));
+        shop.awaitPayerBalance(1000, 300, 0);
+        shop.provider.refund(shop.page, 300);
+        shop.awaitPayerBalance(1000, 600, 0);
+
+        shop.provider.cancelRefund(shop.page);
+
+        shop.awaitPayerBalance(1000, 300, 300);
+        assertThat(openWorkOrder().at("/subject/cause").asString()).isEqualTo("CANCELED_BY_STAFF");
+        assertThat(openWorkOrder().path("detail").asString())
+                .contains("R-300, 3.00 EUR, COMPLETED", "(merchant_request)");
+        shop.resolve("REFUND_OWED", "WRITE_OFF");
+        shop.awaitPayerBalance(1000, 300, 0);
+    }
+
+    private void failRefundOf(long amount) {
+        shop.paidOrder();
+        accepted(request(shop.merchant.token(), "R-1", amount, ""));
+        awaitRefund("R-1", "COMPLETED");
+        shop.provider.failRefund(shop.page);
+        assertThat(awaitRefund("R-1", "FAILED").number("owed")).isEqualTo(amount);
+    }
+
+    private Answer request(String token, String refundNo, long amount, String more) {
+        String body = "{'refundNo': '" + refundNo + "', 'amount': " + amount + more + "}";
+        return SERVICES.post("order", "/v1/orders/" + shop.orderId + "/refunds", body.replace('\'', '"'), token);
+    }
+
+    private Answer refund(String refundNo) {
+        return SERVICES.get("order", "/v1/orders/" + shop.orderId + "/refunds/" + refundNo, shop.merchant.token());
+    }
+
+    private Answer awaitRefund(String refundNo, String status) {
+        eventually(() -> assertThat(refund(refundNo).text("status")).isEqualTo(status));
+        return refund(refundNo);
+    }
+
+    private JsonNode openWorkOrder() {
+        JsonNode open = SERVICES.get("account", "/v1/work-orders?status=OPEN&aggregateId=" + shop.orderId, operator)
+                .body()
+                .path("workOrders");
+        assertThat(open).hasSize(1);
+        return open.get(0);
+    }
+}
