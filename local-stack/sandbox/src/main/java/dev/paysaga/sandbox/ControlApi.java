@@ -31,6 +31,7 @@ record ControlApi(Accounts accounts) {
         EXPIRE,
         REFUND,
         FAIL_REFUND,
+        CANCEL_REFUND,
         OPEN_REVIEW,
         APPROVE_REVIEW,
         DISPUTE,
@@ -138,7 +139,8 @@ record ControlApi(Accounts accounts) {
             case VOID -> lifecycle.cancel(payment);
             case EXPIRE -> lifecycle.expire(payment);
             case REFUND -> lifecycle.refund(payment, request.amount(), Map.of());
-            case FAIL_REFUND -> lifecycle.failLatestRefund(payment);
+            case FAIL_REFUND -> lifecycle.failLatestRefund(payment, Payment.RefundStatus.FAILED);
+            case CANCEL_REFUND -> lifecycle.failLatestRefund(payment, Payment.RefundStatus.CANCELED);
             case OPEN_REVIEW -> lifecycle.openReview(payment, true);
             case APPROVE_REVIEW -> lifecycle.approveReview(payment);
             case DISPUTE -> lifecycle.dispute(payment, request.amount(), Payment.DisputeStatus.NEEDS_RESPONSE);

@@ -198,23 +198,26 @@ record Lifecycle(Account account) {
         return closeReview(account.save(payment.with(refund), id, List.of("refund.created")), "refunded");
     }
 
-    Payment failLatestRefund(Payment payment) {
+    /** @param failure FAILED or CANCELED */
+    Payment failLatestRefund(Payment payment, RefundStatus failure) {
         Refund refund = payment.refunds().reversed().stream()
-                .filter(each -> each.status() != RefundStatus.FAILED)
+                .filter(each -> !each.status().isFailure())
                 .findFirst()
                 .orElseThrow(() -> ApiError.missing("a refund that has not failed"));
-        return settle(payment, refund, RefundStatus.FAILED);
+        return settle(payment, refund, failure);
     }
 
     private Payment settle(Payment payment, Refund refund, RefundStatus status) {
-        boolean failed = status == RefundStatus.FAILED;
         // "Balance transaction types": for other methods than cards, the funds return with the type of the refund
         // itself.
         String category = payment.method() == null ? "refund_failure" : "refund";
-        Books.Transaction reversal = failed ? transaction(payment, category, refund.id(), refund.amount()) : null;
+        Books.Transaction reversal =
+                status.isFailure() ? transaction(payment, category, refund.id(), refund.amount()) : null;
         var settled = new Refund(
                 refund.id(), refund.amount(), status, Payment.NEVER, refund.metadata(), refund.debit(), reversal);
-        return account.save(payment.with(settled), refund.id(), List.of(failed ? "refund.failed" : "refund.updated"));
+        // Stripe documents no event type for a cancellation, so only the one for all updates is certain.
+        String event = status == RefundStatus.FAILED ? "refund.failed" : "refund.updated";
+        return account.save(payment.with(settled), refund.id(), List.of(event));
     }
 
     Payment dispute(Payment payment, @Nullable Long part, DisputeStatus status) {

@@ -95,7 +95,13 @@ record Payment(
     enum RefundStatus {
         PENDING,
         SUCCEEDED,
-        FAILED
+        FAILED,
+        CANCELED;
+
+        /** A cancellation is a type of failure (docs.stripe.com/refunds#cancel-refund). */
+        boolean isFailure() {
+            return this == FAILED || this == CANCELED;
+        }
     }
 
     /** @param due when it moves to its next status */

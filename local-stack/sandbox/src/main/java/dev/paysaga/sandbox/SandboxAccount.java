@@ -170,6 +170,11 @@ public final class SandboxAccount {
         dashboard(Action.FAIL_REFUND, page, null);
     }
 
+    /** Cancels the latest refund that has not failed, as staff can in the dashboard. */
+    public void cancelRefund(String page) {
+        dashboard(Action.CANCEL_REFUND, page, null);
+    }
+
     public void openReview(String page) {
         dashboard(Action.OPEN_REVIEW, page, null);
     }

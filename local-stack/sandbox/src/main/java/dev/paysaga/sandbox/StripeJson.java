@@ -145,10 +145,18 @@ final class StripeJson {
             }
             if (refund.reversal() != null) {
                 json.put("failure_balance_transaction", refund.reversal().id())
-                        .put("failure_reason", payment.method() == null ? "expired_or_canceled_card" : "declined");
+                        .put("failure_reason", failureReason(refund, payment));
             }
             return json;
         });
+    }
+
+    /** For a canceled refund, see docs.stripe.com/api/refunds/cancel. */
+    private static String failureReason(Payment.Refund refund, Payment payment) {
+        if (refund.status() == Payment.RefundStatus.CANCELED) {
+            return "merchant_request";
+        }
+        return payment.method() == null ? "expired_or_canceled_card" : "declined";
     }
 
     static Stream<ObjectNode> disputes(Payment payment) {

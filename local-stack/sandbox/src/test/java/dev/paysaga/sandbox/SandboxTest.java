@@ -88,6 +88,41 @@ class SandboxTest {
     }
 
     @Test
+    void a_canceled_refund_returns_its_amount_once_and_stays_canceled() throws Exception {
+        String page = startPayment("k");
+        account.pay(page, TestCard.SLOW_REFUND);
+        account.capture(page, 1000);
+        account.refund(page, 300);
+        account.refund(page, 400);
+        account.failRefund(page);
+        account.cancelRefund(page);
+
+        assertThatThrownBy(() -> account.cancelRefund(page)).hasMessageContaining("a refund that has not failed");
+        assertThatThrownBy(() -> account.failRefund(page)).hasMessageContaining("a refund that has not failed");
+        stop();
+        open();
+        account.advance(Duration.ofMinutes(1));
+
+        assertThat(account.books().net("EUR")).isEqualTo(1000);
+        assertThat(account.books().transactions())
+                .extracting(Books.Transaction::category, Books.Transaction::amount)
+                .endsWith(tuple("refund_failure", 400L), tuple("refund_failure", 300L));
+        String reversal = account.books().transactions().getLast().id();
+        assertThat(ItemizedReport.csv(account.books().transactions())).contains(reversal);
+        var event = Json.MAPPER
+                .readTree(send("/v1/events?limit=1", null, "k").body())
+                .at("/data/0");
+        assertThat(List.of(
+                        "/type",
+                        "/data/object/status",
+                        "/data/object/failure_reason",
+                        "/data/object/failure_balance_transaction"))
+                .extracting(member -> event.at(member).asText())
+                .containsExactly("refund.updated", "canceled", "merchant_request", reversal);
+        account.refund(page, 1000);
+    }
+
+    @Test
     void each_transaction_is_converted_at_the_rate_of_its_time_also_after_a_restart() throws Exception {
         String page = startPayment("k");
         account.pay(page, TestCard.PAYS);

@@ -287,6 +287,25 @@ class StripeSandboxTest extends StripeContract {
                 .containsExactly(later);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PAYS", "SLOW_REFUND"})
+    void a_refund_that_staff_cancel_has_failed_at_the_merchants_request(TestCard card) throws ProviderFailure {
+        Page page = captured(card);
+        accepted(new ProviderCall.Refund(UUID.randomUUID(), payment(page), 300, EUR));
+        int changesBefore = changes(Instant.EPOCH).size();
+
+        account.cancelRefund(page.url());
+
+        String reversal = account.books().transactions().getLast().id();
+        assertThat(changes(Instant.EPOCH)).hasSize(changesBefore + 1);
+        assertThat(snapshot(page, Status.CAPTURED).refunds())
+                .extracting(
+                        Snapshot.Refund::status,
+                        Snapshot.Refund::failureReason,
+                        Snapshot.Refund::failureBalanceTransaction)
+                .containsExactly(tuple(RefundStatus.FAILED, "merchant_request", reversal));
+    }
+
     @Test
     void a_dashboard_refund_as_large_as_the_uncaptured_rest_is_a_refund() throws Exception {
         Page page = open(start(1000, EUR));
