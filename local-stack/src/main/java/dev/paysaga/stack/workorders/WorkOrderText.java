@@ -17,6 +17,10 @@ final class WorkOrderText {
         return order.at("/proposal/status").asText().equals("PENDING");
     }
 
+    static boolean is(WorkOrderKind kind, JsonNode order) {
+        return order.path("kind").asText().equals(kind.name());
+    }
+
     static String row(JsonNode order) {
         return "%s  %-10.10s  %-25s %18s  %s"
                 .formatted(
@@ -35,7 +39,15 @@ final class WorkOrderText {
         JsonNode proposal = order.path("proposal");
         JsonNode decision = proposal.path("decision");
         fact("Work order", join(order, "id", "kind", "status"), out);
-        fact("Detail", join(order, "detail"), out);
+        String chosen = awaitsApproval(order) ? join(decision, "refundNo") : join(order, "refundNo");
+        if (kind == WorkOrderKind.REFUND_OWED && !chosen.isEmpty()) {
+            // The detail tells the operator to pay the total of all failed refunds.
+            fact("Order", join(order.path("subject"), "outTradeNo", "orderId"), out);
+            fact("Covers", "only what is owed for refund " + chosen, out);
+        } else {
+            fact("Detail", join(order, "detail"), out);
+        }
+        fact("Retry of", kind == WorkOrderKind.REFUND_UNCLEAR ? chosen : "", out);
         fact("Amount", money(order), out);
         fact("Resolution", join(order, "action", "actor", "note"), out);
         if (kind != null && !order.hasNonNull("action") && !awaitsApproval(order)) {
@@ -47,7 +59,12 @@ final class WorkOrderText {
         if (decision.path("action").asText().equals("PAY_OUT") && !decision.hasNonNull("account")) {
             fact("Account", "outside the ledger", out);
         }
-        fact("Excess amount", money(decision), out);
+        if (kind == WorkOrderKind.REFUND_UNCLEAR && decision.hasNonNull("amount")) {
+            String currency = order.at("/subject/currency").asText();
+            fact("Retried part", Amounts.format(decision.path("amount").asLong(), currency), out);
+        } else {
+            fact("Excess amount", money(decision), out);
+        }
         fact("Note", join(decision, "note"), out);
         fact("Void", join(proposal, "voidReason"), out);
     }

@@ -1,6 +1,7 @@
 package dev.paysaga.stack.workorders;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.stack.cli.OperatorCommand;
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.client.Answer;
@@ -124,8 +125,16 @@ public final class WorkOrdersCommand extends PaysagaCommand {
         @Option(
                 names = "--amount",
                 paramLabel = "6.50",
-                description = "The work order's amount, to confirm it. For POST_TO_SUSPENSE, the account's excess.")
+                description = "The work order's amount, to confirm it. For POST_TO_SUSPENSE, the account's excess."
+                        + " For RETRY of REFUND_UNCLEAR, the part that is a retry, if not all is.")
         private @Nullable String amount;
+
+        @Option(
+                names = "--refund",
+                paramLabel = "REFUND_NO",
+                description = "For RETRY of REFUND_UNCLEAR, the refund that was repeated."
+                        + " For REFUND_OWED, the only failed refund to decide about.")
+        private @Nullable String refundNo;
 
         @Option(
                 names = "--account",
@@ -143,7 +152,10 @@ public final class WorkOrdersCommand extends PaysagaCommand {
         public Integer call() {
             requirePerson();
             Found found = find();
-            String code = found.order().path("currency").asText(currency.strip().toUpperCase(Locale.ROOT));
+            if (amount != null && WorkOrderText.is(WorkOrderKind.REFUND_OWED, found.order())) {
+                throw usageError("REFUND_OWED takes no --amount. To decide about one failed refund, add --refund.");
+            }
+            String code = currencyOf(found.order());
             if (amount == null ? found.order().hasNonNull("amount") : code.isEmpty()) {
                 throw usageError(
                         amount == null
@@ -152,6 +164,7 @@ public final class WorkOrdersCommand extends PaysagaCommand {
             }
             var body = new HashMap<String, @Nullable Object>();
             body.put("action", action);
+            body.put("refundNo", refundNo);
             body.put("amount", amount == null ? null : amount("--amount", amount, code));
             body.put("currency", action == Action.POST_TO_SUSPENSE ? code : null);
             body.put("account", account == null ? null : account.strip());
@@ -161,7 +174,13 @@ public final class WorkOrdersCommand extends PaysagaCommand {
             if (response.status() == 202) {
                 printApproval("The decision", found.service(), response);
             }
+            RefundAdvice.print(found, response.body(), out);
             return 0;
+        }
+
+        private String currencyOf(JsonNode order) {
+            JsonNode owner = WorkOrderText.is(WorkOrderKind.REFUND_UNCLEAR, order) ? order.path("subject") : order;
+            return owner.path("currency").asText(currency.strip().toUpperCase(Locale.ROOT));
         }
     }
 
@@ -197,8 +216,10 @@ public final class WorkOrdersCommand extends PaysagaCommand {
             }
             var body = new HashMap<String, @Nullable Object>(Map.of("proposalId", shown));
             body.put("note", note);
-            OperatorClient.accepted(found.client().post(found.path() + (approves ? "/approval" : "/rejection"), body));
+            JsonNode after = OperatorClient.accepted(
+                    found.client().post(found.path() + (approves ? "/approval" : "/rejection"), body));
             out.println(approves ? "Approved and executed." : "Rejected.");
+            RefundAdvice.print(found, after, out);
             return 0;
         }
 

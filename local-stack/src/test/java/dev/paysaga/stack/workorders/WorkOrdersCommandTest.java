@@ -38,6 +38,13 @@ final class WorkOrdersCommandTest {
              "proposal": {"id": "%s", "status": "PENDING", "proposer": "alice",
                           "decision": {"action": "PAY_OUT", "account": "acme/ada", "note": "her top-up"}}}""".formatted(ID, PROPOSAL);
 
+    private static final String PAYMENT_PATH = "/account/v1/payments/o";
+    private static final String PAYMENT = """
+            {"refunds": [{"refundNo": "~paid-1", "amount": 500, "replaces": {"R-1": 500}},
+                         {"refundNo": "~paid-3", "amount": 3000, "replaces": {"R-1": 3000}},
+                         {"refundNo": "R-3", "amount": 100, "replaces": {"R-1": 100}},
+                         {"refundNo": "~paid-4", "amount": 4000, "replaces": {"R-2": 4000}}]}""";
+
     @TempDir
     Path folder;
 
@@ -47,6 +54,7 @@ final class WorkOrdersCommandTest {
     private final InputStream keyboard = System.in;
     private HttpServer server;
     private volatile int postStatus = 200;
+    private volatile String afterPost = ORDER;
 
     @BeforeEach
     void start() throws IOException {
@@ -58,7 +66,7 @@ final class WorkOrdersCommandTest {
                 posts.add(exchange.getRequestURI() + " "
                         + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
                 exchange.getResponseHeaders().set("Location", "/v1/work-orders/" + ID);
-                body = ORDER;
+                body = afterPost;
                 status = postStatus;
             }
             exchange.sendResponseHeaders(status, 0);
@@ -134,6 +142,73 @@ final class WorkOrdersCommandTest {
 
         assertThat(printed()).contains(reason);
         assertThat(posts).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            REFUND_UNCLEAR | RETRY     | R-1 | --amount 10.00 | "amount":1000   | Retry of       R-1
+            REFUND_UNCLEAR | RETURN    |     | ''             | "amount":null   | This sent no money
+            REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | Now pay the payer 70.00 EUR
+            REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | Now pay the payer 30.00 EUR
+            REFUND_OWED    | PAY_OUT   | R-9 | ''             | "amount":null   | its amount could not be read
+            REFUND_OWED    | WRITE_OFF | R-1 | ''             | "amount":null   | only what is owed for refund R-1
+            """)
+    void a_decision_about_failed_refunds_can_name_one_and_prints_the_next_step(
+            String kind, String action, String refundNo, String options, String sent, String advice) {
+        String chosen = refundNo == null ? "" : ", \"refundNo\": \"" + refundNo + "\"";
+        responses.putAll(Map.of(PATH, aboutRefunds(kind, ""), PAYMENT_PATH, PAYMENT));
+        afterPost = aboutRefunds(kind, ", \"action\": \"" + action + "\"" + chosen);
+
+        String command = "work-orders resolve " + ID + " --action " + action
+                + (refundNo == null ? "" : " --refund " + refundNo) + " " + options;
+        assertThat(run(command.strip(), "")).isZero();
+
+        assertThat(posts).singleElement().asString().contains(sent, refundNo == null ? action : refundNo);
+        assertThat(printed()).contains(advice);
+        if (kind.equals("REFUND_OWED") && refundNo != null) {
+            assertThat(printed()).doesNotContain("70.00");
+        }
+    }
+
+    @Test
+    void an_approved_payment_for_one_refund_never_shows_the_total() {
+        String proposal = """
+                , "proposal": {"id": "%s", "status": "PENDING", "decision": {"action": "PAY_OUT", "refundNo": "R-1"}}""".formatted(PROPOSAL);
+        responses.putAll(Map.of(PATH, aboutRefunds("REFUND_OWED", proposal), PAYMENT_PATH, PAYMENT));
+        afterPost = aboutRefunds("REFUND_OWED", ", \"action\": \"PAY_OUT\", \"refundNo\": \"R-1\"");
+
+        assertThat(run("work-orders approve " + ID, "y")).isZero();
+
+        assertThat(printed())
+                .contains("only what is owed for refund R-1", "Now pay the payer 30.00 EUR")
+                .doesNotContain("70.00");
+    }
+
+    @Test
+    void a_repeated_payment_elsewhere_is_not_asked_for_again() {
+        afterPost = aboutRefunds("REFUND_OWED", ", \"action\": \"PAY_OUT\"");
+        responses.put(PATH, afterPost);
+
+        assertThat(run("work-orders resolve " + ID + " --action PAY_OUT", "")).isZero();
+
+        assertThat(printed()).contains("decided before").doesNotContain("Now pay");
+    }
+
+    @Test
+    void a_debt_cannot_be_decided_by_amount() {
+        responses.put(PATH, aboutRefunds("REFUND_OWED", ""));
+
+        assertThat(run("work-orders resolve " + ID + " --action PAY_OUT --amount 30.00", ""))
+                .isEqualTo(2);
+
+        assertThat(printed()).contains("add --refund");
+        assertThat(posts).isEmpty();
+    }
+
+    private static String aboutRefunds(String kind, String more) {
+        return """
+                {"id": "%s", "kind": "%s", "aggregateId": "o", "detail": "70.00 EUR is still owed",
+                 "subject": {"currency": "EUR", "amount": 7000}%s}""".formatted(ID, kind, more);
     }
 
     @Test
