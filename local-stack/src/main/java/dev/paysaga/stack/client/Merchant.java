@@ -149,9 +149,14 @@ public final class Merchant {
         return services.post("order", "/v1/orders", body, token, key);
     }
 
-    /** Refunds money, with or without restock. */
+    /** Refunds money, with or without restock. It omits {@code replaces}, so every release accepts it. */
     public Answer refund(String orderId, String refundNo, long amount, Map<String, Long> restock) {
-        var refund = new LinkedHashMap<String, Object>();
+        return refund(orderId, refundNo, amount, restock, Map.of());
+    }
+
+    /** @param more further members of the request, such as {@code replaces} */
+    public Answer refund(String orderId, String refundNo, long amount, Map<String, Long> restock, Map<String, ?> more) {
+        var refund = new LinkedHashMap<String, Object>(more);
         refund.put("refundNo", refundNo);
         refund.put("amount", amount);
         refund.put(

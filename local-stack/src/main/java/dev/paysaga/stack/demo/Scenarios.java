@@ -184,7 +184,7 @@ final class Scenarios implements AutoCloseable {
         return play("A refund: money and one unit go back", (merchant, checks) -> {
             String orderId = placed(merchant, "A-1", 2, PRICE, checks);
             settled(merchant, orderId, "PAID", "", UNDISTURBED, checks);
-            Answer refund = merchant.refund(orderId, "R-1", PRICE, Map.of(SKU, 1L));
+            Answer refund = merchant.refund(orderId, "R-1", PRICE, Map.of(SKU, 1L), Map.of("replaces", Map.of()));
             checks.equal("response status of the refund", 202, refund.status());
             Answer order = settled(merchant, orderId, "PARTIALLY_REFUNDED", "", UNDISTURBED, checks);
             checks.equalAmount("refundedAmount", PRICE, order.number("refundedAmount"));
