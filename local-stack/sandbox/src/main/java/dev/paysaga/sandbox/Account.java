@@ -231,7 +231,9 @@ final class Account {
     }
 
     Books books() {
-        return transact(
-                () -> new Books(payments.values().stream().map(Payment::entry).toList(), balance.all()));
+        return transact(() -> new Books(
+                payments.values().stream().map(Payment::entry).toList(),
+                balance.all(),
+                payments.values().stream().flatMap(Payment::refundEntries).toList()));
     }
 }

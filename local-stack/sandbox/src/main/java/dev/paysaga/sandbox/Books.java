@@ -3,10 +3,11 @@ package dev.paysaga.sandbox;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The sandbox's own record of one account, oldest first. Amounts are in Stripe's units; currencies are in upper case. */
-public record Books(List<Entry> payments, List<Transaction> transactions) {
+public record Books(List<Entry> payments, List<Transaction> transactions, List<Refund> refunds) {
     /** Captures, less successful refunds, less funds withdrawn by disputes. Excludes fees and converted adjustments. */
     public long net(String currency) {
         return payments.stream()
@@ -53,6 +54,14 @@ public record Books(List<Entry> payments, List<Transaction> transactions) {
             return captured - refunded - withdrawn;
         }
     }
+
+    /**
+     * One refund. Those of a page are listed together.
+     *
+     * @param failed also if it was canceled
+     * @param metadata empty for a refund in the dashboard
+     */
+    public record Refund(String page, String id, long amount, boolean failed, Map<String, String> metadata) {}
 
     /**
      * A balance transaction. A debit or a refund has one from its creation, also while it is pending.

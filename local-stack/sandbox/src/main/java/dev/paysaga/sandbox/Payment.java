@@ -232,6 +232,16 @@ record Payment(
                 withdrawn);
     }
 
+    Stream<Books.Refund> refundEntries() {
+        return refunds.stream()
+                .map(refund -> new Books.Refund(
+                        sessionId(),
+                        refund.id(),
+                        refund.amount(),
+                        refund.status().isFailure(),
+                        refund.metadata()));
+    }
+
     Payment with(Stage next) {
         return with(next, attempt);
     }

@@ -120,6 +120,9 @@ class SandboxTest {
                 .extracting(member -> event.at(member).asText())
                 .containsExactly("refund.updated", "canceled", "merchant_request", reversal);
         account.refund(page, 1000);
+        assertThat(account.books().refunds())
+                .extracting(Books.Refund::amount, Books.Refund::failed)
+                .containsExactly(tuple(300L, true), tuple(400L, true), tuple(1000L, false));
     }
 
     @Test
