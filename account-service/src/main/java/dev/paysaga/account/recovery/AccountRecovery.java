@@ -164,8 +164,7 @@ public final class AccountRecovery implements DecisionRecovery {
             // The relay ended between the topics of one decision. The ids derive from the cause, so none is doubled.
             outbox.append(Announcement.of(step.event().cause(), decision.events()));
         }
-        return !(published instanceof WorkOrderOpened || published instanceof WorkOrderResolved)
-                || !decision.events().isEmpty();
+        return decisions.completesCause(published) || !decision.events().isEmpty();
     }
 
     /** @return false if the event is about no difference */

@@ -6,6 +6,8 @@ import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderPayment;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PendingRefund;
+import dev.paysaga.events.RefundFacts;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,7 +149,10 @@ public record Card(
         }
     }
 
-    /** @param pending the numbers of its pending refunds */
+    /**
+     * @param pending the numbers of its pending refunds
+     * @param refunds a digest of its RefundFacts; null if it had none, or release 0.5.0 has stored the card since
+     */
     public record Published(
             long taken,
             long refunded,
@@ -155,9 +160,10 @@ public record Card(
             long promised,
             long unintended,
             Set<String> pending,
+            @Nullable UUID refunds,
             int version) {
 
-        static final Published NONE = new Published(0, 0, 0, 0, 0, Set.of(), 0);
+        static final Published NONE = new Published(0, 0, 0, 0, 0, Set.of(), null, 0);
 
         public Published {
             pending = Set.copyOf(pending);
@@ -173,7 +179,16 @@ public record Card(
                     event.getPendingRefunds().stream()
                             .map(PendingRefund::getRefundNo)
                             .collect(Collectors.toSet()),
+                    event.getRefunds() instanceof List<RefundFacts> facts ? digest(facts) : null,
                     event.getVersion());
+        }
+
+        /** Through RefundPurpose, whose map is sorted. */
+        private static UUID digest(List<RefundFacts> facts) {
+            String text = facts.stream()
+                    .map(refund -> RefundPurpose.of(refund) + " " + refund.getOwed())
+                    .collect(Collectors.joining());
+            return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
         }
 
         /** Whether this tells the order all that the other would. */
@@ -186,6 +201,7 @@ public record Card(
                             other.promised,
                             other.unintended,
                             pending,
+                            other.refunds,
                             version));
         }
     }
@@ -208,14 +224,27 @@ public record Card(
     /**
      * @param refunds in the order in which they were classified
      * @param asked the open REFUND_UNCLEAR work order; null if there is none
+     * @param questions how many of those it has had
      */
     public record Purposes(
-            List<RefundPurpose> refunds, @Nullable UUID asked) {
+            List<RefundPurpose> refunds, @Nullable UUID asked, int questions) {
 
-        public static final Purposes NONE = new Purposes(List.of(), null);
+        public static final Purposes NONE = new Purposes(List.of(), null, 0);
 
         public Purposes {
             refunds = List.copyOf(refunds);
+        }
+
+        Purposes with(List<RefundPurpose> next) {
+            return new Purposes(next, asked, questions);
+        }
+
+        Purposes asking(UUID workOrder) {
+            return new Purposes(refunds, workOrder, questions + 1);
+        }
+
+        Purposes answered() {
+            return new Purposes(refunds, null, questions);
         }
     }
 

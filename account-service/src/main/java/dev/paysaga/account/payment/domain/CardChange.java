@@ -48,6 +48,7 @@ final class CardChange {
     private Card.Debt debt;
     private Card.Purposes purposes;
     private boolean concernsBalance;
+    private boolean inquired;
 
     CardChange(Payment payment, PaymentAccounts accounts) {
         this(payment, accounts, InheritedDebts.purposes(payment));
@@ -75,7 +76,7 @@ final class CardChange {
         this.promises = card.promises();
         this.published = card.published();
         this.debt = card.debt();
-        this.purposes = new Card.Purposes(ofRefunds, card.purposes().asked());
+        this.purposes = card.purposes().with(ofRefunds);
         this.refundNos = new HashMap<>(card.refundNos());
         facts.addAll(card.facts());
         payment.refunds().forEach(refund -> refunds.put(refund.refundNo(), refund));
@@ -232,7 +233,7 @@ final class CardChange {
 
     void show(Snapshot shown) {
         snapshot = shown;
-        concernsBalance = true;
+        inquired = true;
     }
 
     void noteProcessing(Instant now) {
@@ -281,7 +282,7 @@ final class CardChange {
     /** A canceled order owes everything, so its refunds need no purposes. */
     void put(RefundDebts next) {
         if (!isUnwanted()) {
-            put(new Card.Purposes(next.purposes(), purposes.asked()));
+            put(purposes.with(next.purposes()));
         }
     }
 
@@ -398,9 +399,14 @@ final class CardChange {
         afterDebts.add(step);
     }
 
-    /** The one exit of all decisions. Here, work orders and the order follow a change of the balance. */
+    /**
+     * The one exit of all decisions. Here, work orders and the order follow a change of the balance. While a recovery has still to
+     * replay refund requests, the balance is incomplete, and the inquiry that ends the recovery follows it.
+     */
     Decision decision() {
-        if (concernsBalance) {
+        if (inquired
+                || concernsBalance
+                        && purposes.refunds().stream().allMatch(purpose -> refunds.containsKey(purpose.refundNo()))) {
             Debts.follow(this);
         }
         afterDebts.forEach(Runnable::run);

@@ -8,7 +8,6 @@ import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PendingRefund;
-import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundKind;
 import java.util.List;
 import java.util.Objects;
@@ -102,11 +101,7 @@ final class Debts {
                 last.version() + 1,
                 change.debts().facts());
         Card.Published next = Card.Published.of(event);
-        List<RefundFacts> before = new RefundDebts(
-                        change.before(),
-                        change.before().requireCard().purposes().refunds())
-                .facts();
-        if (!last.covers(next) || !Objects.equals(before, event.getRefunds())) {
+        if (!last.covers(next)) {
             change.put(next);
             change.publishFirst(event);
         }
@@ -125,21 +120,19 @@ final class Debts {
 
     /** An operator pays failed refunds in another way. */
     static void payOut(@Nullable String refundNo, CardChange change) {
-        change.put(change.debts().paidElsewhere(paymentNumber(last(change)), refundNo));
-        postPayOut(change);
+        String number = paymentNumber(last(change));
+        change.put(change.debts().paidElsewhere(number, refundNo));
+        postPayOut(change.debts().known(number).amount(), change);
     }
 
     private static String paymentNumber(Card.Debt debt) {
         return RefundKind.PAID_ELSEWHERE.number(String.valueOf(debt.number()));
     }
 
-    /** As for a canceled order, the money passes through suspense. A decision of release 0.5.0 has no purpose, and paid all. */
-    static void postPayOut(CardChange change) {
-        Card.Debt debt = close(change);
-        String number = paymentNumber(debt);
-        long amount =
-                change.debts().purpose(number) instanceof RefundPurpose known ? known.amount() : debt.owedToPayer();
-        PaymentRefund paid = PaymentRefund.pending(number, amount, List.of()).paidOut();
+    /** As for a canceled order, the money passes through suspense. */
+    static void postPayOut(long amount, CardChange change) {
+        PaymentRefund paid = PaymentRefund.pending(paymentNumber(close(change)), amount, List.of())
+                .paidOut();
         String currency = change.terms().currency();
         change.put(paid);
         change.post(PaymentTransfers.ofRefund(

@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.payment.domain.RefundPurpose.Basis;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RefundKind;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,31 +44,46 @@ final class InheritedDebts {
         long granted = Math.max(balance.promised(), balance.returning() - balance.chargedBack() - balance.unintended());
         boolean tracked = balance.promised() > 0 || payment.requireCard().debt().number() > 0;
         RefundDebts debts = known.with(unknown.stream().map(refund -> asNewReturn(refund, tracked)));
-        for (PaymentRefund refund : unknown) {
-            debts = asRetry(refund.refundNo(), debts.granted() - granted, debts);
+        for (boolean exactly : List.of(true, false)) {
+            for (PaymentRefund refund : likeliestRetriesFirst(unknown)) {
+                debts = asRetry(refund.refundNo(), exactly, debts.granted() - granted, debts);
+            }
         }
         return waiving(debts.granted() - granted, debts);
     }
 
     private static RefundPurpose asNewReturn(PaymentRefund refund, boolean tracked) {
         Basis basis = tracked || refund.isClaimed() ? Basis.ASSUMED : Basis.UNTRACKED;
-        return RefundPurpose.of(
-                refund.refundNo(),
-                refund.amount(),
-                Map.of(),
-                basis,
-                refund.kind() != RefundKind.REQUESTED || refund.refundNo().startsWith(CONSOLE));
+        return RefundPurpose.of(refund.refundNo(), refund.amount(), Map.of(), basis, isByStaff(refund));
     }
 
-    /** The refund replaces earlier debts, oldest first, as far as the purposes grant too much. */
-    private static RefundDebts asRetry(String refundNo, long excess, RefundDebts debts) {
+    private static boolean isByStaff(PaymentRefund refund) {
+        return refund.kind() != RefundKind.REQUESTED || refund.refundNo().startsWith(CONSOLE);
+    }
+
+    /** When a refund failed is not known, so a later one may be older than that failure. Staff are the likeliest to have retried. */
+    private static List<PaymentRefund> likeliestRetriesFirst(List<PaymentRefund> refunds) {
+        return refunds.reversed().stream()
+                .sorted(Comparator.comparing((PaymentRefund refund) -> !refund.isClaimed())
+                        .thenComparing(refund -> !isByStaff(refund)))
+                .toList();
+    }
+
+    /**
+     * The refund replaces earlier debts, oldest first, as far as the purposes grant too much.
+     *
+     * @param exactly whether only a debt of its own amount will do
+     */
+    private static RefundDebts asRetry(String refundNo, boolean exactly, long excess, RefundDebts debts) {
         RefundPurpose retry = debts.known(refundNo);
-        long left = debts.isVoid(retry) ? 0 : Math.min(excess, retry.amount());
-        var replaces = new HashMap<String, Long>();
+        boolean failed = debts.debts().anyMatch(retry::equals);
+        long left = Math.min(excess, debts.open(retry));
+        var replaces = new HashMap<>(retry.replaces());
         for (RefundPurpose debt : debts.debts().toList()) {
-            long part = Math.min(left, debts.open(debt));
-            if (part > 0 && debts.isAfter(refundNo, debt.refundNo())) {
-                replaces.put(debt.refundNo(), part);
+            long part = Math.min(left, failed ? debt.newReturn() : debts.open(debt));
+            boolean fits = !exactly || part == retry.amount() && debt.newReturn() == part;
+            if (part > 0 && fits && debts.isAfter(refundNo, debt.refundNo())) {
+                replaces.merge(debt.refundNo(), part, Long::sum);
                 left -= part;
             }
         }

@@ -27,7 +27,7 @@ final class PublishedCardWorkOrders {
         } else if (event.getKind().equals(Kind.REFUND_UNKNOWN.name())) {
             refundUnknown(event, received, change);
         } else if (event.getKind().equals(Kind.REFUND_UNCLEAR.name())) {
-            RefundQuestions.remember(event.getWorkOrderId(), change);
+            change.put(change.card().purposes().asking(event.getWorkOrderId()));
             change.put(workOrder(event.getWorkOrderId(), Kind.REFUND_UNCLEAR, "", change)
                     .described(event));
         } else {
@@ -52,7 +52,7 @@ final class PublishedCardWorkOrders {
         }
     }
 
-    static void resolved(WorkOrderResolved event, CardChange change) {
+    static void resolved(WorkOrderResolved event, PublishedDecisions lost, CardChange change) {
         UUID id = event.getWorkOrderId();
         ResolutionAction action = ResolutionAction.of(event.getAction());
         boolean returned = action == ResolutionAction.RETURN;
@@ -71,12 +71,17 @@ final class PublishedCardWorkOrders {
         } else if (Debts.open(change) instanceof AccountWorkOrder debt && id.equals(debt.id())) {
             change.put(debt.resolved(resolution));
             if (action == ResolutionAction.PAY_OUT) {
-                Debts.postPayOut(change);
+                // It may have covered only one refund. The balance is in another topic, and may be restored later.
+                long paid = lost.balance()
+                        .map(after ->
+                                after.getPaidElsewhere() - change.balance().paidElsewhere())
+                        .orElse(Debts.last(change).owedToPayer());
+                Debts.postPayOut(paid, change);
             } else {
                 Debts.close(change); // PaymentBalanceChanged restores what a WRITE_OFF has changed
             }
         } else if (id.equals(change.card().purposes().asked())) {
-            RefundQuestions.remember(null, change); // PaymentBalanceChanged restores the answer
+            change.put(change.card().purposes().answered()); // PaymentBalanceChanged restores the answer
             change.put(workOrder(id, Kind.REFUND_UNCLEAR, "", change).resolved(resolution));
         } else if (suspended(id, change) instanceof PaymentRefund refund) {
             change.put(CardWorkOrders.refundSuspended(change.before(), refund).resolved(resolution));

@@ -23,7 +23,6 @@ import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,12 +40,11 @@ final class PublishedCards {
 
     /**
      * @param reserved the request for the payment; null if the database has processed it
-     * @param received the order's events that the database has not processed
      */
     static Decision restore(
             SpecificRecord published,
             @Nullable StockReserved reserved,
-            Collection<SpecificRecord> received,
+            PublishedDecisions lost,
             Payment payment,
             PaymentAccounts accounts) {
         CardChange change = begin(published, reserved, payment, accounts);
@@ -107,8 +105,8 @@ final class PublishedCards {
                 change.put(new Card.FraudReview(
                         e.getReviewId(), Snapshot.ReviewStatus.valueOf(e.getStatus()), e.getReason(), e.getVersion()));
             case WorkOrderOpened e when e.getAmount() != null -> suspended(e, change);
-            case WorkOrderOpened e -> PublishedCardWorkOrders.opened(e, received, change);
-            case WorkOrderResolved e -> PublishedCardWorkOrders.resolved(e, change);
+            case WorkOrderOpened e -> PublishedCardWorkOrders.opened(e, lost.received(), change);
+            case WorkOrderResolved e -> PublishedCardWorkOrders.resolved(e, lost, change);
             default -> {}
         }
         return change.silentDecision();
@@ -149,9 +147,9 @@ final class PublishedCards {
         change.put(Card.Published.of(event));
         change.put(change.card().promises().with(event.getPromised(), event.getUnintended()));
         if (event.getRefunds() instanceof List<RefundFacts> refunds) {
-            change.put(new Card.Purposes(
-                    refunds.stream().map(RefundPurpose::of).toList(),
-                    change.card().purposes().asked()));
+            change.put(change.card()
+                    .purposes()
+                    .with(refunds.stream().map(RefundPurpose::of).toList()));
         }
         event.getPendingRefunds().stream()
                 .filter(pending -> change.refund(pending.getRefundNo()) == null)

@@ -79,6 +79,13 @@ public record PublishedDecisions(
         };
     }
 
+    /** Whether restoring this event gives its cause its whole effect. The balance that a refund request has changed does not plan the refund. */
+    public boolean completesCause(SpecificRecord published) {
+        return !(published instanceof WorkOrderOpened
+                || published instanceof WorkOrderResolved
+                || published instanceof PaymentBalanceChanged && cause instanceof RefundRequested);
+    }
+
     /** The request for the hold, which names the payer. */
     public Optional<StockReserved> reserved() {
         return all(StockReserved.class, received).findFirst();
@@ -104,6 +111,11 @@ public record PublishedDecisions(
                         e.getActor(),
                         null,
                         namedAccount(e)));
+    }
+
+    /** The balance after the decision; empty if that did not change it. */
+    Optional<PaymentBalanceChanged> balance() {
+        return all(PaymentBalanceChanged.class, together).findFirst();
     }
 
     /** A command names no account to pay out of the ledger. */
@@ -147,7 +159,7 @@ public record PublishedDecisions(
         if (payment.card() != null
                 || published instanceof PaymentActionRequired
                 || byCard != null && payment.status() == Payment.Status.UNSEEN && !aboutWorkOrder) {
-            return PublishedCards.restore(published, byCard, received, payment, open);
+            return PublishedCards.restore(published, byCard, this, payment, open);
         }
         return switch (published) {
             case PaymentAuthorized e -> authorized(e, payment, open);

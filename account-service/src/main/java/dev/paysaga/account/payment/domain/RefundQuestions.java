@@ -17,11 +17,13 @@ final class RefundQuestions {
 
     /** @param asked null if no refund is unclear */
     static void follow(@Nullable RefundPurpose asked, CardChange change) {
-        UUID open = change.card().purposes().asked();
-        UUID next = asked == null
+        Card.Purposes purposes = change.card().purposes();
+        UUID open = purposes.asked();
+        UUID wanted = asked == null
                 ? null
-                : AccountWorkOrder.idOf(Kind.REFUND_UNCLEAR, change.before().orderId(), key(asked));
-        if (Objects.equals(open, next)) {
+                : AccountWorkOrder.idOf(
+                        Kind.REFUND_UNCLEAR, change.before().orderId(), key(asked, purposes.questions()));
+        if (Objects.equals(open, wanted)) {
             return;
         }
         if (open != null) {
@@ -30,14 +32,13 @@ final class RefundQuestions {
                             open, Kind.REFUND_UNCLEAR, payment.orderId(), payment.merchantId(), null, null, 0, "", null)
                     .settled("the answer no longer matters"));
         }
-        remember(next, change);
-        if (asked != null) {
-            change.put(workOrder(asked, change.payment()));
+        if (asked == null) {
+            change.put(purposes.answered());
+        } else {
+            AccountWorkOrder next = workOrder(asked, purposes.questions() + 1, change.payment());
+            change.put(purposes.asking(next.id()));
+            change.put(next);
         }
-    }
-
-    static void remember(@Nullable UUID open, CardChange change) {
-        change.put(new Card.Purposes(change.card().purposes().refunds(), open));
     }
 
     /**
@@ -50,7 +51,7 @@ final class RefundQuestions {
         if (!command.getWorkOrderId().equals(change.card().purposes().asked())) {
             return null;
         }
-        remember(null, change);
+        change.put(change.card().purposes().answered());
         RefundDebts debts = change.debts();
         if (!(debts.question() instanceof RefundPurpose asked)) {
             return null; // an older replica has failed the refund
@@ -80,16 +81,15 @@ final class RefundQuestions {
         return failed.iterator().next();
     }
 
-    /** Each answer lowers what is unclear, so no id comes back. */
-    private static String key(RefundPurpose asked) {
-        return asked.refundNo() + "/" + asked.unclear();
+    private static String key(RefundPurpose asked, int question) {
+        return asked.refundNo() + "/" + asked.unclear() + "/" + question;
     }
 
-    private static AccountWorkOrder workOrder(RefundPurpose asked, Payment payment) {
+    private static AccountWorkOrder workOrder(RefundPurpose asked, int question, Payment payment) {
         return CardWorkOrders.withoutMoney(
                 Kind.REFUND_UNCLEAR,
                 payment,
-                key(asked),
+                key(asked, question),
                 PaymentWorkOrders.subject(payment, asked.unclear(), asked.byStaff() ? "BY_STAFF" : "BY_SHOP"),
                 RefundStory.question(asked, payment));
     }

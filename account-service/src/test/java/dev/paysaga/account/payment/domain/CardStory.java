@@ -21,6 +21,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ final class CardStory {
 
     final List<Decision> decisions = new ArrayList<>();
     final List<SpecificRecord> received = new ArrayList<>();
+    final Map<Decision, SpecificRecord> causes = new IdentityHashMap<>();
     final Map<UUID, AccountWorkOrder> workOrders = new LinkedHashMap<>();
     Payment payment = Payment.unseen(ORDER);
     PaymentAccounts accounts = new PaymentAccounts(null, PaymentExamples.merchantAccount("OPEN"));
@@ -162,6 +164,7 @@ final class CardStory {
                 event,
                 new Reactions.State(
                         payment, accounts, () -> PaymentExamples.ATTEMPTS, () -> new CardContext(provider, now))));
+        causes.put(decisions.getLast(), event);
     }
 
     private void send(Outcome outcome) {
@@ -179,7 +182,13 @@ final class CardStory {
 
     /** Recovers the events that one lost decision has published. */
     void restore(List<SpecificRecord> together, List<SpecificRecord> unprocessed) {
-        var published = new PublishedDecisions(null, together, unprocessed);
+        restore(null, together, unprocessed);
+    }
+
+    /** @return its cause, if that must not be processed again */
+    List<SpecificRecord> restore(
+            @Nullable SpecificRecord cause, List<SpecificRecord> together, List<SpecificRecord> unprocessed) {
+        var published = new PublishedDecisions(cause, together, unprocessed);
         for (SpecificRecord event : together) {
             assertThat(PublishedDecisions.stage(event)).isNotNegative();
             AccountWorkOrder named = published
@@ -188,6 +197,7 @@ final class CardStory {
                     .orElse(null);
             apply(published.restore(event, named, payment, accounts));
         }
+        return cause != null && together.stream().anyMatch(published::completesCause) ? List.of(cause) : List.of();
     }
 
     private CallRules rules() {

@@ -9,13 +9,17 @@ import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,13 +52,16 @@ class RefundDebtsTest {
     void a_recovery_from_any_point_ends_with_the_same_debts_and_questions(String steps) {
         play(steps);
 
-        for (int kept = 0; kept <= story.decisions.size(); kept++) {
+        for (int run = 0; run <= 2 * story.decisions.size(); run++) {
+            int kept = run / 2;
             var restored = new CardStory();
             story.decisions.subList(0, kept).forEach(restored::apply);
-            story.decisions.stream()
-                    .skip(kept)
-                    .forEach(decision -> restored.restore(decision.events(), story.received));
-            story.received.forEach(restored::receive);
+            var processed = new ArrayList<SpecificRecord>();
+            for (Decision lost : story.decisions.subList(kept, story.decisions.size())) {
+                processed.addAll(restored.restore(
+                        story.causes.get(lost), inTopicOrder(lost.events(), run % 2 == 0), story.received));
+            }
+            story.received.stream().filter(event -> !processed.contains(event)).forEach(restored::receive);
             restored.play(snapshot());
 
             assertThat(List.of(owed(restored), restored.balances(), restored.sendable()))
@@ -64,6 +71,14 @@ class RefundDebtsTest {
                     .as("%d decisions kept", kept)
                     .hasSameElementsAs(story.openWorkOrders());
         }
+    }
+
+    /** The events of one transaction are read topic by topic. */
+    private static List<SpecificRecord> inTopicOrder(List<SpecificRecord> events, boolean workOrdersFirst) {
+        return events.stream()
+                .sorted(Comparator.comparing(
+                        event -> event.getSchema().getName().startsWith("WorkOrder") != workOrdersFirst))
+                .toList();
     }
 
     /** The columns of the stored payment are as in PaymentBalance. */
@@ -79,6 +94,8 @@ class RefundDebtsTest {
             shop r 300, fails r                             | 300 | 0   | shop s 300 r=300 |             | s
             shop r 300, fails r                             | 300 | 0   | PAY_OUT          |             |
             shop r 300, fails r, operator console-2 300     | 300 | 0   | shop t 300       |             | console-2
+            shop r 300, shop s 400, fails r, operator console-3 300 | 700 | 0 | shop t 300, fails s | s=400 | console-3
+            shop r 300, fails r, shop s 300, fails s, shop t 300    | 300 | 0 | shop u 300  |             | t u
             shop r 300, fails r, WRITE_OFF                  | 0   | 0   | shop s 300       |             |
             shop r 300, fails r, PAY_OUT                    | 300 | 0   | shop s 300 r=300 |             |
             shop r 300, fails r, PAY_OUT, dashboard d 300   | 300 | 300 | -                |             | d
@@ -107,6 +124,31 @@ class RefundDebtsTest {
         play("shop s 300");
 
         assertThat(List.of(paid(), owed(story), workOrders())).containsExactly("s", "", "");
+    }
+
+    @Test
+    void a_debt_that_a_replica_of_release_0_5_0_reports_beside_a_question_cannot_be_decided() {
+        play("shop r 300, fails r, shop s 400");
+        var debt = new Card.Debt(2, AccountWorkOrder.Kind.REFUND_OWED, 300, true);
+        storeAsRelease050(700, 0, story.payment.requireCard().purposes(), debt);
+        AccountWorkOrder owed = Debts.workOrder(debt, story.payment);
+        story.workOrders.put(owed.id(), owed);
+
+        assertThatThrownBy(() -> play("PAY_OUT")).hasMessageContaining("REFUND_UNCLEAR");
+    }
+
+    @Test
+    void a_question_is_asked_again_if_its_request_arrives_only_after_the_recovery() {
+        play("shop r 300, fails r");
+        var restored = new CardStory();
+        story.decisions.forEach(restored::apply);
+        play("unseen shop s 300");
+        restored.restore(story.decisions.getLast().events(), List.of());
+        List<UUID> lost = restored.openWorkOrders();
+
+        restored.play(snapshot()).receive(story.received.getLast());
+
+        assertThat(restored.openWorkOrders()).hasSize(1).doesNotContainAnyElementsOf(lost);
     }
 
     @Test
