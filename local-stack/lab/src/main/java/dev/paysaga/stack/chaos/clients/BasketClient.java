@@ -54,7 +54,7 @@ final class BasketClient {
                 .asText();
         if (!url.isEmpty()) {
             String page = url.substring(url.lastIndexOf('/') + 1);
-            intents.put(orderId, new CardClients.Intent(page, terms.amount(), 0, 0));
+            intents.put(orderId, new CardClients.Intent(page, terms.amount(), new Returns()));
             pause(random);
             pay(page, random);
             shop.awaitPaid(orderId);

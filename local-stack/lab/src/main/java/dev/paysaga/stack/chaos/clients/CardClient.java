@@ -3,6 +3,8 @@ package dev.paysaga.stack.chaos.clients;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
+import dev.paysaga.stack.chaos.clients.Returns.Attempt;
+import dev.paysaga.stack.chaos.clients.Returns.Sender;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Services;
 import java.util.EnumSet;
@@ -27,7 +29,12 @@ final class CardClient {
     private static final int CAPTURE_ATTEMPTS = 3;
     private static final int LONGEST_PAUSE_MILLIS = 2_000;
 
-    /** All are equally likely. */
+    /** One in so many clients has a failing refund, which has more variants than any other task. */
+    private static final int ONE_FAILING_REFUND_IN = 5;
+
+    private static final String ITEM = "a";
+
+    /** The other clients choose among all tasks with equal probability. */
     private enum Task {
         PAY,
         SECOND_CARD,
@@ -64,28 +71,31 @@ final class CardClient {
 
     private final ShopClient shop;
     private final SandboxAccount provider;
-    private final CardOperator operator;
+    private final Services services;
     private final Map<String, CardClients.Intent> intents;
     private final Random random;
     private final Task task;
     private final long unitPrice;
     private final Promise.Terms terms;
+    private final Returns returns = new Returns();
     private String orderId = "";
     private String page = "";
 
     CardClient(
             ShopClient shop,
             SandboxAccount provider,
-            CardOperator operator,
+            Services services,
             Map<String, CardClients.Intent> intents,
             String number,
             Random random) {
         this.shop = shop;
         this.provider = provider;
-        this.operator = operator;
+        this.services = services;
         this.intents = intents;
         this.random = random;
-        this.task = Task.values()[random.nextInt(Task.values().length)];
+        this.task = random.nextInt(ONE_FAILING_REFUND_IN) == 0
+                ? Task.FAILING_REFUND
+                : Task.values()[random.nextInt(Task.values().length)];
         this.unitPrice = 200L + random.nextInt(2_000);
         this.terms = new Promise.Terms(
                 shop.merchantId(),
@@ -107,7 +117,7 @@ final class CardClient {
             return;
         }
         page = url.substring(url.lastIndexOf('/') + 1);
-        intend(terms.amount(), 0, 0);
+        intend(terms.amount());
         switch (task) {
             case PAY, CARD_AT_CHECKOUT -> pay(TestCard.PAYS);
             case SECOND_CARD -> {
@@ -153,7 +163,7 @@ final class CardClient {
         }
         if (WITH_DEBTS.contains(task)) {
             pause();
-            operator.decideAny(orderId, random);
+            operator().decideAny(random);
         }
     }
 
@@ -187,7 +197,7 @@ final class CardClient {
 
     /** A refused capture returns the order to AUTHORIZED. */
     private void capture(long amount, List<Map<String, ?>> lines) {
-        intend(amount, 0, 0);
+        intend(amount);
         provider.pay(page, TestCard.PAYS);
         for (int attempt = 1; attempt <= CAPTURE_ATTEMPTS && awaitAuthorized(); attempt++) {
             String number = "c-" + attempt;
@@ -211,22 +221,21 @@ final class CardClient {
         if (!pay(card)) {
             return false;
         }
-        intend(terms.amount(), 1, amount);
+        returns.add(new Attempt("r-1", ITEM, amount, Sender.SHOP_WITHOUT_REPLACES, false));
         shop.refund(orderId, "r-1", amount, terms.sku(), random.nextInt(2));
         return true;
     }
 
     private void failRefund() {
-        if (refund(TestCard.PAYS, unitPrice)) {
-            shop.await(orderId, order -> !order.text("status").equals("REFUNDING"));
-            ifStillPossible(() -> provider.failRefund(page));
+        if (pay(TestCard.PAYS)) {
+            new FailedRefundClient(shop, provider, operator(), page, random).run(terms.amount());
         }
     }
 
     /** Of the same amount as an open refund, with which it must not be confused. */
     private void refundInDashboard() {
         if (refund(TestCard.PAYS, unitPrice / 2)) {
-            intend(terms.amount(), 2, unitPrice / 2 * 2);
+            returns.add(new Attempt(Returns.DASHBOARD, "b", unitPrice / 2, Sender.DASHBOARD, false));
             provider.refund(page, unitPrice / 2);
         }
     }
@@ -234,9 +243,11 @@ final class CardClient {
     /** Staff refund in the dashboard, where it stays pending. An operator, who saw the order before that, refunds the same again. */
     private void refundTwice() {
         if (pay(TestCard.SLOW_REFUND)) {
-            intend(terms.amount(), 1, unitPrice / 2);
+            returns.add(new Attempt(Returns.DASHBOARD, ITEM, unitPrice / 2, Sender.DASHBOARD, false));
             provider.refund(page, unitPrice / 2);
-            operator.refund(orderId, unitPrice / 2);
+            var again = new Attempt("console-1", ITEM, unitPrice / 2, Sender.OPERATOR, false);
+            returns.add(again);
+            shop.refund(orderId, again, Map.of("alreadyReturned", 0), returns);
         }
     }
 
@@ -271,26 +282,33 @@ final class CardClient {
 
     private void returnDebit() {
         if (debit(true)) {
-            intend(terms.amount(), 1, unitPrice);
+            returns.add(new Attempt("r-1", ITEM, unitPrice, Sender.SHOP_WITHOUT_REPLACES, false));
             shop.refund(orderId, "r-1", unitPrice, terms.sku(), 0);
             pause();
             provider.returnDebit(page);
         }
     }
 
-    private void intend(long capture, int refunds, long granted) {
-        intents.put(orderId, new CardClients.Intent(page, capture, refunds, granted));
+    private CardOperator operator() {
+        return new CardOperator(services, orderId, returns);
+    }
+
+    private void intend(long capture) {
+        intents.put(orderId, new CardClients.Intent(page, capture, returns));
     }
 
     private void pause() {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(LONGEST_PAUSE_MILLIS)));
     }
 
-    private static void ifStillPossible(Runnable dashboardAction) {
+    /** @return false if the provider has refused the action */
+    static boolean ifStillPossible(Runnable dashboardAction) {
         try {
             dashboardAction.run();
+            return true;
         } catch (IllegalStateException refused) {
             // A time-out or an injected refusal has already ended the page, hold or refund.
+            return false;
         }
     }
 }

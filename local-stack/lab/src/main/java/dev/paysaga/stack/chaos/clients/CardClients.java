@@ -27,10 +27,8 @@ public final class CardClients {
      *
      * @param page the session id of the page that the payer was sent to
      * @param capture minor units to capture
-     * @param refunds how many refunds were requested, including those in the dashboard
-     * @param granted minor units that the payer of a paid order is meant to get back through them
      */
-    public record Intent(String page, long capture, int refunds, long granted) {}
+    public record Intent(String page, long capture, Returns returns) {}
 
     private final PaymentSystem system;
     private final Services services;
@@ -61,7 +59,7 @@ public final class CardClients {
         if (random.nextInt(ONE_BASKET_IN) == 0) {
             new BasketClient(shop, provider, intents, number).run(random);
         } else {
-            new CardClient(shop, provider, new CardOperator(services), intents, number, random).run();
+            new CardClient(shop, provider, services, intents, number, random).run();
         }
     }
 
@@ -89,6 +87,13 @@ public final class CardClients {
                 "/v1/orders/" + orderId + "/cancel",
                 "{}",
                 services.merchant(merchant).token());
+    }
+
+    /** Answers the REFUND_UNCLEAR work orders of an order whose client has left. */
+    public void answerQuestions(String orderId) {
+        if (intents.get(orderId) instanceof Intent intent) {
+            new CardOperator(services, orderId, intent.returns()).answerQuestions();
+        }
     }
 
     /** By merchant. */

@@ -6,6 +6,7 @@ import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A merchant with wallets and products, and requests about its orders. Records all answers. */
@@ -243,6 +245,37 @@ public final class ShopClient {
         } else {
             promises.unexpected(answer, orderId);
         }
+    }
+
+    /**
+     * Requests a card refund that Paysaga may refuse. The audit of the payer's balance judges a refusal.
+     *
+     * @param attempt one of {@code returns}; it is sent with an operator's token if that is its sender
+     * @param more further members of the request
+     */
+    void refund(String orderId, Returns.Attempt attempt, Map<String, ?> more, Returns returns) {
+        var body = new HashMap<String, Object>(more);
+        body.putAll(Map.of("refundNo", attempt.number(), "amount", attempt.amount()));
+        String token = attempt.sender() == Returns.Sender.OPERATOR ? CardOperator.token(services) : merchant.token();
+        Answer answer = services.post("order", "/v1/orders/" + orderId + "/refunds", Services.json(body), token);
+        if (answer.status() == 202) {
+            promises.add(new Promise.Refund(Instant.now(), orderId, attempt.number(), attempt.amount(), 0, ""));
+        } else if (answer.status() == 409 || answer.status() == 422) {
+            returns.refuse(attempt);
+        } else {
+            promises.unexpected(answer, orderId);
+        }
+    }
+
+    /** The numbers of the refunds that the order shows as failed. */
+    Set<String> failedRefunds(String orderId) {
+        return services.get("order", "/v1/orders/" + orderId + "/refunds", merchant.token())
+                .body()
+                .path("refunds")
+                .valueStream()
+                .filter(refund -> refund.path("status").asText().equals("FAILED"))
+                .map(refund -> refund.path("refundNo").asText())
+                .collect(Collectors.toSet());
     }
 
     /** Waits until the order is decided, and records its status. */

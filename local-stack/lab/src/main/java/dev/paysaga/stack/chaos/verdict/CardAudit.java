@@ -3,6 +3,7 @@ package dev.paysaga.stack.chaos.verdict;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.sandbox.Books;
 import dev.paysaga.stack.chaos.clients.CardClients;
+import dev.paysaga.stack.chaos.clients.Returns;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,20 +12,24 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Compares the provider's own books with the ledger, the orders and the clients' requests, order by order. All amounts are in cents. */
+/**
+ * Compares the provider's own books with the ledger, the orders and the clients' requests, order by order. All amounts are in cents.
+ *
+ * @param payers by order id
+ */
 record CardAudit(
         List<Books.Entry> provider,
         Map<String, Ledger> ledger,
         Map<String, Order> orders,
         Map<String, CardClients.Intent> intents,
-        Map<String, List<PayerAudit.Debt>> debts) {
+        Map<String, PayerAudit> payers) {
 
     /** The transfers of one order, net of reversals. */
     record Ledger(long captured, long refunded, long withdrawn, long suspended) {
         static final Ledger EMPTY = new Ledger(0, 0, 0, 0);
     }
 
-    record Order(String merchant, int state, long captured, long refunded, long largestRefund) {}
+    record Order(String merchant, int state, long captured, long refunded) {}
 
     List<Difference> differences() {
         Map<String, List<Books.Entry>> pages =
@@ -40,7 +45,7 @@ record CardAudit(
     private List<Difference> differences(String id, List<Books.Entry> pages) {
         Ledger posted = ledger.getOrDefault(id, Ledger.EMPTY);
         Order order = orders.get(id);
-        CardClients.Intent intent = intents.getOrDefault(id, new CardClients.Intent("", 0, 0, 0));
+        CardClients.Intent intent = intents.getOrDefault(id, new CardClients.Intent("", 0, new Returns()));
         long captured = sum(pages, Books.Entry::captured);
         long refunded = sum(pages, Books.Entry::refunded);
 
@@ -60,22 +65,25 @@ record CardAudit(
             if (captured != order.captured() || refunded != order.refunded()) {
                 rules.add("order-differs-from-provider");
             }
-            if (sum(pages, Books.Entry::refunds) > intent.refunds()) {
-                rules.add("refunded-twice");
-            }
         } else if (captured != refunded + posted.suspended()) {
             rules.add("unpaid-order-charged");
         }
-        List<PayerAudit.Debt> ofPayer = debts.getOrDefault(id, List.of());
-        if (order != null
-                && new PayerAudit(pages, order.state() == PromiseAudit.CANCELED, intent, order.largestRefund(), ofPayer)
-                                .brokenRule()
-                        instanceof String rule) {
-            rules.add(rule);
+        PayerAudit payer = payers.get(id);
+        if (payer != null) {
+            rules.addAll(payer.brokenRules());
         }
         return rules.stream()
                 .map(rule -> new Difference(
-                        rule, id, "provider %s, %s, %s, %s, %s".formatted(pages, posted, order, intent, ofPayer)))
+                        rule,
+                        id,
+                        "provider %s, %s, %s, requested capture %d of page %s, %s"
+                                .formatted(
+                                        pages,
+                                        posted,
+                                        order,
+                                        intent.capture(),
+                                        intent.page(),
+                                        payer == null ? "no order" : payer.history())))
                 .toList();
     }
 

@@ -51,16 +51,9 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
              group by order_id
             """;
 
-    private static final String DEBTS = """
-            select aggregate_id, case when kind in ('REFUND_SUSPENDED', 'REFUND_OWED') then s.amount else -s.amount end, action
-            from work_orders w join work_order_subjects s on s.work_order_id = w.id
-            where kind in ('REFUND_SUSPENDED', 'REFUND_OWED', 'CHARGED_BACK', 'REPAID_TWICE') and merchant_id like ?
-            """;
-
     private static final String ORDERS = """
-            select order_id, merchant_id, state, captured_amount, refunded_amount,
-                   (select max(amount) from refunds r where r.order_id = o.order_id)
-            from orders o where payment is not null and merchant_id like ?
+            select order_id, merchant_id, state, captured_amount, refunded_amount
+            from orders where payment is not null and merchant_id like ?
             """;
 
     /** Waits until there is no difference, up to a time limit. account-service must find each change itself, except for {@link UnknownRefunds}. */
@@ -85,6 +78,11 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
             audit.orders().forEach((id, order) -> {
                 if (order.state() == AUTHORIZED) {
                     clients.cancel(order.merchant(), id);
+                }
+            });
+            audit.payers().forEach((id, payer) -> {
+                if (payer.history().awaitsAnswer()) {
+                    clients.answerQuestions(id);
                 }
             });
             return audit.differences().isEmpty() && inProgress(audit) == 0;
@@ -127,12 +125,6 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                         .filter(transaction -> transaction.category().equals("charge_failure"))
                         .count());
         counts.put("  refunds given up as unknown", unknown.count());
-        counts.put(
-                "  debts that staff decided about",
-                audit.debts().values().stream()
-                        .flatMap(List::stream)
-                        .filter(debt -> "PAY_OUT".equals(debt.action()) || "WRITE_OFF".equals(debt.action()))
-                        .count());
         counts.put("  cents captured", sum(audit.provider(), Books.Entry::captured));
         counts.put("  cents refunded", sum(audit.provider(), Books.Entry::refunded));
         counts.put("  cents charged back", sum(audit.provider(), Books.Entry::withdrawn));
@@ -140,6 +132,7 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
         counts.put(
                 "  net cents in the ledger",
                 sum(audit.ledger().values(), posted -> posted.captured() - posted.refunded() - posted.withdrawn()));
+        new RefundCounts(List.copyOf(audit.payers().values())).addTo(counts);
         var baskets = new BasketAudit(attempts(), audit.provider());
         counts.put("orders with a reference", (long) baskets.attempts().size());
         counts.put("  replaced", baskets.count("REPLACED"));
@@ -172,7 +165,6 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
 
     private CardAudit read() throws SQLException {
         var ledger = new HashMap<String, CardAudit.Ledger>();
-        var debts = new HashMap<String, List<PayerAudit.Debt>>();
         var orders = new HashMap<String, CardAudit.Order>();
         try (Connection account = databases.connect("account");
                 Connection order = databases.connect("order")) {
@@ -189,18 +181,16 @@ public record CardVerdict(Databases databases, CardClients clients, UnknownRefun
                     List.of(merchants + "%"),
                     row -> orders.put(
                             row.getString(1),
-                            new CardAudit.Order(
-                                    row.getString(2), row.getInt(3), row.getLong(4), row.getLong(5), row.getLong(6))));
-            Sql.each(
-                    account,
-                    DEBTS,
-                    List.of(merchants + "%"),
-                    row -> debts.computeIfAbsent(row.getString(1), id -> new ArrayList<>())
-                            .add(new PayerAudit.Debt(row.getLong(2), row.getString(3))));
+                            new CardAudit.Order(row.getString(2), row.getInt(3), row.getLong(4), row.getLong(5))));
         }
-        List<Books.Entry> provider = clients.accounts().stream()
-                .flatMap(account -> account.books().payments().stream())
-                .toList();
-        return new CardAudit(provider, ledger, orders, clients.intents(), debts);
+        List<Books> books =
+                clients.accounts().stream().map(SandboxAccount::books).toList();
+        Map<String, CardClients.Intent> intents = clients.intents();
+        return new CardAudit(
+                books.stream().flatMap(account -> account.payments().stream()).toList(),
+                ledger,
+                orders,
+                intents,
+                PayerAudits.read(databases, merchants, books, orders, intents));
     }
 }

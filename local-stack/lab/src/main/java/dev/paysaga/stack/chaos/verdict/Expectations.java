@@ -46,7 +46,7 @@ record Expectations(
     private boolean isExpected(WorkOrder workOrder, OpenWorkOrders open) {
         Terms order = orders.get(workOrder.aggregateId());
         return switch (workOrder.kind()) {
-            // PayerAudit checks the amount of each debt about a card order.
+            // PayerAudit checks the amount of each debt about a card order. The run answers every REFUND_UNCLEAR.
             case "REFUND_SUSPENDED" ->
                 order != null && (order.byCard() || workOrder.refundNo().equals(ClientLoad.LATE));
             case "REFUND_OWED", "CHARGED_BACK", "REPAID_TWICE" -> order != null && order.byCard();

@@ -1,51 +1,154 @@
 package dev.paysaga.stack.chaos.verdict;
 
 import dev.paysaga.sandbox.Books;
-import dev.paysaga.stack.chaos.clients.CardClients;
+import dev.paysaga.stack.chaos.clients.Returns;
+import dev.paysaga.stack.chaos.clients.Returns.Attempt;
+import dev.paysaga.stack.chaos.clients.Returns.Decision;
+import dev.paysaga.stack.chaos.clients.Returns.Sender;
+import dev.paysaga.stack.chaos.verdict.RefundHistory.WorkOrder;
+import dev.paysaga.wire.Operations.Decision.Action;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Judges one payer's balance by the provider's books and by what staff were told to pay. All amounts are in cents.
- *
- * @param largestRefund the largest refund that the order lists; 0 if it has none
- * @param debts the order's work orders about debts
+ * Judges one card order by what its payer is entitled to: the price of each returned item once, or everything if the order was canceled.
+ * All amounts are in cents.
  */
-record PayerAudit(
-        List<Books.Entry> pages, boolean canceled, CardClients.Intent intent, long largestRefund, List<Debt> debts) {
+record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory history) {
+
+    List<String> brokenRules() {
+        var rules = new ArrayList<String>();
+        if (!canceled && hasUnrequestedRefund()) {
+            rules.add("refunded-twice");
+        }
+        if (!canceled && !history.made().stream().allMatch(history::isKnown)) {
+            rules.add("refund-differs-from-provider");
+        }
+        if (canceled ? repaid() > taken() : hasStoppableDuplicate()) {
+            rules.add("payer-repaid-twice");
+        }
+        if (attempts().stream().anyMatch(attempt -> history.wasStopped(attempt) && !mayBeStopped(attempt))) {
+            rules.add("due-refund-refused");
+        }
+        if (history.awaitsAnswer()) {
+            rules.add("question-not-answered");
+        } else if (!isBalanceShown()) {
+            rules.add("payer-balance-not-shown");
+        }
+        return rules;
+    }
+
+    /** Whether the payer has got more than is due through refunds and payments elsewhere. */
+    boolean hasExcess() {
+        return repaid() > due();
+    }
+
+    private boolean hasUnrequestedRefund() {
+        Set<String> unused = attempts().stream().map(Attempt::number).collect(Collectors.toCollection(HashSet::new));
+        return !history.made().stream().map(RefundHistory::number).allMatch(unused::remove);
+    }
 
     /**
-     * @param owedToPayer as the work order shows it; negative if the payer owes it
-     * @param action null while it is open
+     * Whether an item was made good twice, other than in the cases under "Limits" in docs/failed-refunds.md. Paysaga cannot stop a retry in
+     * the dashboard, but it must stop what is requested or decided after one.
      */
-    record Debt(long owedToPayer, @Nullable String action) {}
-
-    /** @return the broken rule; null if the payer has paid what is due, or one work order shows the difference */
-    @Nullable
-    String brokenRule() {
-        long taken = CardAudit.sum(pages, Books.Entry::captured);
-        long repaid = CardAudit.sum(pages, Books.Entry::refunded) + decided("PAY_OUT");
-        if (repaid > (canceled ? taken : intent.granted())) {
-            return "payer-repaid-twice";
+    private boolean hasStoppableDuplicate() {
+        Map<String, Long> prices = prices();
+        var given = new HashMap<String, Long>();
+        for (Returns.Entry entry : history.returns().entries()) {
+            Map<String, Long> parts = switch (entry) {
+                case Attempt attempt ->
+                    meetsEqualDebt(attempt) ? Map.of() : Map.of(attempt.item(), history.paid(attempt));
+                case Decision decision -> history.settled(decision);
+            };
+            boolean stoppable =
+                    !(entry instanceof Attempt attempt && attempt.retry() && attempt.sender() == Sender.DASHBOARD);
+            for (Map.Entry<String, Long> part : parts.entrySet()) {
+                long total = given.merge(part.getKey(), part.getValue(), Long::sum);
+                if (stoppable && part.getValue() > 0 && total > prices.getOrDefault(part.getKey(), 0L)) {
+                    return true;
+                }
+            }
         }
-        long returned = repaid + CardAudit.sum(pages, Books.Entry::withdrawn);
-        // Of two refunds, the second may replace a failed first one.
-        long least = canceled ? taken : Math.max(repaid, largestRefund - decided("WRITE_OFF"));
-        long most = canceled ? taken : intent.granted() - decided("WRITE_OFF");
-        List<Debt> open = debts.stream().filter(debt -> debt.action() == null).toList();
-        long shown =
-                open.isEmpty() ? accepted(least - returned) : open.getFirst().owedToPayer();
-        return open.size() <= 1 && least - returned <= shown && shown <= Math.max(least, most) - returned
-                ? null
-                : "payer-balance-not-shown";
+        return false;
     }
 
-    /** The debt of the payer, if staff have accepted exactly that; otherwise 0. */
-    private long accepted(long owed) {
-        return owed < 0 && debts.contains(new Debt(owed, "WRITE_OFF")) ? owed : 0;
+    /** An unstated retry looks like that of another item with the same price, if a refund for that one has failed too. Paysaga must ask. */
+    private boolean meetsEqualDebt(Attempt attempt) {
+        return attempt.retry()
+                && attempt.sender() == Sender.SHOP_WITHOUT_REPLACES
+                && history.questions().findAny().isPresent()
+                && attempts().stream()
+                        .anyMatch(other -> !other.item().equals(attempt.item())
+                                && other.amount() == attempt.amount()
+                                && history.hasFailed(other));
     }
 
-    private long decided(String action) {
-        return CardAudit.sum(debts, debt -> action.equals(debt.action()) ? Math.max(0, debt.owedToPayer()) : 0);
+    /** A stopped refund for a returned item stays owed, which {@link #isBalanceShown} checks. Stopping it still needs a cause. */
+    private boolean mayBeStopped(Attempt attempt) {
+        if (!prices().containsKey(attempt.item())) {
+            // After a payment elsewhere, a request needs replaces or alreadyReturned. The response tells the shop so.
+            return attempt.sender() == Sender.SHOP_WITHOUT_REPLACES && history.settled(Action.PAY_OUT) > 0;
+        }
+        return history.questions().findAny().isPresent()
+                || history.settled(Action.PAY_OUT) + history.settled(Action.WRITE_OFF) > 0
+                || attempts().stream()
+                        .filter(other -> other.retry() || other.sender() == Sender.DASHBOARD)
+                        .anyMatch(other -> history.hasArrived(other) && !history.wasStopped(other));
+    }
+
+    /** Whether the payer has got exactly what is due, or one work order shows the difference. Staff may have accepted a payer's debt. */
+    private boolean isBalanceShown() {
+        long owed = due() - repaid() - CardAudit.sum(pages, Books.Entry::withdrawn);
+        List<WorkOrder> open = history.workOrders().stream()
+                .filter(workOrder -> workOrder.action() == null)
+                .toList();
+        if (!open.isEmpty()) {
+            return open.size() == 1 && shows(open.getFirst(), owed);
+        }
+        return owed == 0
+                || owed < 0
+                        && history.workOrders().stream()
+                                .anyMatch(workOrder ->
+                                        Action.WRITE_OFF.name().equals(workOrder.action()) && shows(workOrder, owed));
+    }
+
+    private boolean shows(WorkOrder workOrder, long owedToPayer) {
+        return switch (workOrder.kind()) {
+            case REFUND_OWED, REFUND_SUSPENDED -> workOrder.amount() == owedToPayer;
+            case REPAID_TWICE -> workOrder.amount() == -owedToPayer;
+            case CHARGED_BACK -> workOrder.amount() == -owedToPayer && !hasExcess();
+            default -> false;
+        };
+    }
+
+    /** The price of each item for which a refund has reached account-service or the provider. */
+    private Map<String, Long> prices() {
+        return attempts().stream()
+                .filter(history::hasArrived)
+                .collect(Collectors.toMap(Attempt::item, Attempt::amount, (first, retry) -> first));
+    }
+
+    private long due() {
+        return canceled
+                ? taken()
+                : CardAudit.sum(prices().values(), Long::longValue) - history.settled(Action.WRITE_OFF);
+    }
+
+    private long repaid() {
+        return CardAudit.sum(pages, Books.Entry::refunded) + history.settled(Action.PAY_OUT);
+    }
+
+    private long taken() {
+        return CardAudit.sum(pages, Books.Entry::captured);
+    }
+
+    private List<Attempt> attempts() {
+        return history.returns().attempts();
     }
 }

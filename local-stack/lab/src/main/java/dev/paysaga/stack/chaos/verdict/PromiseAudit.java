@@ -189,7 +189,7 @@ final class PromiseAudit {
                         row.getInt(5))));
         Sql.each(
                 account,
-                "select aggregate_id, refund_no from work_orders where refund_no is not null and merchant_id like ?",
+                "select aggregate_id, refund_no from work_orders where kind = 'REFUND_SUSPENDED' and merchant_id like ?",
                 List.of(like),
                 row -> workOrders.add(row.getString(1) + "/" + row.getString(2)));
         Sql.each(

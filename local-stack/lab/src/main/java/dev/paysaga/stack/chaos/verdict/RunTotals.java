@@ -37,7 +37,7 @@ public record RunTotals(Databases databases, String merchants) {
                 "  in suspense, with a work order",
                 number(
                         "account",
-                        "select count(*) from work_orders where refund_no is not null and merchant_id like '"
+                        "select count(*) from work_orders where kind = 'REFUND_SUSPENDED' and merchant_id like '"
                                 + merchants + "%'"));
     }
 

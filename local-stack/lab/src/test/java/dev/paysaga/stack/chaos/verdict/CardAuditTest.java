@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.sandbox.Books;
 import dev.paysaga.stack.chaos.clients.CardClients;
+import dev.paysaga.stack.chaos.clients.Returns;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,18 +20,17 @@ class CardAuditTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # ledger: captured, refunded, withdrawn, suspended; order: state, captured, refunded; requested: capture, refunds
-            700, 200, 100,   0, 61, 700, 200, 700, 2, ''
-            701, 200, 100,   0, 61, 700, 200, 700, 2, ledger-differs-from-provider
-            700, 199, 100,   0, 61, 700, 200, 700, 2, ledger-differs-from-provider
-            700, 200, 101,   0, 61, 700, 200, 700, 2, ledger-differs-from-provider
-            701, 201, 100,   0, 61, 700, 200, 700, 2, ledger-differs-from-provider
-            700, 200, 100,   0, 61, 699, 200, 700, 2, order-differs-from-provider
-            700, 200, 100,   0, 61, 700, 201, 700, 2, order-differs-from-provider
-            700, 200, 100,   0, 61, 700, 200, 699, 2, capture-not-requested
-            700, 200, 100,   0, 61, 700, 200, 700, 1, refunded-twice
-            700, 200, 100, 500, 51,   0,   0, 700, 0, ''
-            700, 200, 100, 499, 51,   0,   0, 700, 0, unpaid-order-charged
+            # ledger: captured, refunded, withdrawn, suspended; order: state, captured, refunded; requested capture
+            700, 200, 100,   0, 61, 700, 200, 700, ''
+            701, 200, 100,   0, 61, 700, 200, 700, ledger-differs-from-provider
+            700, 199, 100,   0, 61, 700, 200, 700, ledger-differs-from-provider
+            700, 200, 101,   0, 61, 700, 200, 700, ledger-differs-from-provider
+            701, 201, 100,   0, 61, 700, 200, 700, ledger-differs-from-provider
+            700, 200, 100,   0, 61, 699, 200, 700, order-differs-from-provider
+            700, 200, 100,   0, 61, 700, 201, 700, order-differs-from-provider
+            700, 200, 100,   0, 61, 700, 200, 699, capture-not-requested
+            700, 200, 100, 500, 51,   0,   0, 700, ''
+            700, 200, 100, 499, 51,   0,   0, 700, unpaid-order-charged
             """)
     void one_cent_is_a_difference(
             long captured,
@@ -41,16 +41,24 @@ class CardAuditTest {
             long orderCaptured,
             long orderRefunded,
             long capture,
-            int refunds,
             String expected) {
         var audit = new CardAudit(
                 List.of(CAPTURED),
                 Map.of("o", new CardAudit.Ledger(captured, refunded, withdrawn, suspended)),
-                Map.of("o", new CardAudit.Order("m", state, orderCaptured, orderRefunded, 200)),
-                Map.of("o", new CardClients.Intent("shown", capture, refunds, 200)),
-                Map.of("o", List.of(new PayerAudit.Debt(state == 51 ? 400 : -100, null))));
+                Map.of("o", new CardAudit.Order("m", state, orderCaptured, orderRefunded)),
+                Map.of("o", new CardClients.Intent("shown", capture, new Returns())),
+                Map.of());
 
         assertThat(rules(audit)).isEqualTo(expected);
+    }
+
+    @Test
+    void the_findings_about_a_payer_are_differences_of_the_order() {
+        var payer = new PayerAudit(
+                List.of(CAPTURED), true, new RefundHistory(new Returns(), List.of(), Map.of(), List.of()));
+
+        assertThat(rules(new CardAudit(List.of(CAPTURED), Map.of(), Map.of(), Map.of(), Map.of("o", payer))))
+                .contains("payer-balance-not-shown");
     }
 
     @Test
@@ -74,8 +82,8 @@ class CardAuditTest {
         var audit = new CardAudit(
                 List.of(new Books.Entry(page, "o", status, "EUR", 1000, 0, 0, 0, 0, 0)),
                 Map.of(),
-                Map.of("o", new CardAudit.Order("m", 51, 0, 0, 0)),
-                Map.of("o", new CardClients.Intent("shown", 1000, 0, 0)),
+                Map.of("o", new CardAudit.Order("m", 51, 0, 0)),
+                Map.of("o", new CardClients.Intent("shown", 1000, new Returns())),
                 Map.of());
 
         assertThat(rules(audit)).isEqualTo(expected);

@@ -71,6 +71,7 @@ final class ExpectationsTest {
             account,   REFUND_SUSPENDED,       unknown,  late, false
             account,   REPAID_TWICE,           returned, '',   true
             account,   REPAID_TWICE,           bob-rice,     '',   false
+            account,   REFUND_UNCLEAR,         card,     '',   false
             account,   REQUESTS_LOST,          x,        '',   true
             order,     REQUESTS_LOST,          x,        '',   false
             account,   MISSING_AFTER_RECOVERY, ada-tea,  '',   true
