@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the webhooks that merchants received with the notifications that notification-service recorded. */
 public final class WebhookAudit {
@@ -17,7 +18,7 @@ public final class WebhookAudit {
     /**
      * A notification.
      *
-     * @param refundNo the refund it is about; empty for the order as a whole
+     * @param refundNo the refund or the version of the balance that it is about; empty for the order as a whole
      * @param seq grows from one notification to the next
      */
     record Recorded(String id, String orderId, String kind, String refundNo, long seq) {}
@@ -54,11 +55,11 @@ public final class WebhookAudit {
         Map<String, Arrival> outcomes = new HashMap<>();
         Map<String, Recorded> latest = new HashMap<>();
         for (Arrival arrival : arrivals) {
-            Arrival same = outcomes.put(arrival.orderId() + " " + arrival.type() + " " + arrival.subject(), arrival);
+            Recorded notification = missing.remove(arrival.id());
+            Arrival same = outcomes.put(outcome(arrival, notification), arrival);
             if (same != null) {
                 differences.add(new Difference("webhook-doubled", arrival.orderId(), same + " and " + arrival));
             }
-            Recorded notification = missing.remove(arrival.id());
             if (notification == null) {
                 differences.add(new Difference("webhook-without-notification", arrival.orderId(), arrival.toString()));
                 continue;
@@ -72,5 +73,13 @@ public final class WebhookAudit {
         missing.values()
                 .forEach(lost -> differences.add(new Difference("webhook-lost", lost.orderId(), lost.toString())));
         return differences;
+    }
+
+    /** A payer's balance can change many times, also back to an earlier value. Only the notification has the version of a change. */
+    private static String outcome(Arrival arrival, @Nullable Recorded notification) {
+        String subject = notification != null && arrival.type().equals("order.balance_changed")
+                ? notification.refundNo()
+                : arrival.subject();
+        return arrival.orderId() + " " + arrival.type() + " " + subject;
     }
 }

@@ -35,4 +35,17 @@ final class WebhookAuditTest {
                 .extracting(Difference::rule)
                 .isEqualTo(rules == null ? List.of() : List.of(rules.split(" ")));
     }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0", "2, 1"})
+    void each_version_of_the_balance_has_one_webhook(String secondVersion, int doubled) {
+        List<Recorded> recorded = List.of(
+                new Recorded("1", "order", "OrderBalanceChanged", "2", 10),
+                new Recorded("2", "order", "OrderBalanceChanged", secondVersion, 11));
+        List<Arrival> arrivals = recorded.stream()
+                .map(notification -> new Arrival(notification.id(), "order.balance_changed", "order", ""))
+                .toList();
+
+        assertThat(WebhookAudit.differences(recorded, arrivals)).hasSize(doubled);
+    }
 }
