@@ -96,6 +96,7 @@ class RefundDebtsTest {
             shop r 300, fails r, operator console-2 300     | 300 | 0   | shop t 300       |             | console-2
             shop r 300, shop s 400, fails r, operator console-3 300 | 700 | 0 | shop t 300, fails s | s=400 | console-3
             shop r 300, fails r, shop s 300, fails s, shop t 300    | 300 | 0 | shop u 300  |             | t u
+            shop r 300, fails r, operator console-2 300, operator console-3 400 knows=300 | 300 | 0 | fails console-3 | console-3=400 | console-2
             shop r 300, fails r, WRITE_OFF                  | 0   | 0   | shop s 300       |             |
             shop r 300, fails r, PAY_OUT                    | 300 | 0   | shop s 300 r=300 |             |
             shop r 300, fails r, PAY_OUT, dashboard d 300   | 300 | 300 | -                |             | d
@@ -135,6 +136,21 @@ class RefundDebtsTest {
         story.workOrders.put(owed.id(), owed);
 
         assertThatThrownBy(() -> play("PAY_OUT")).hasMessageContaining("REFUND_UNCLEAR");
+    }
+
+    /** The second request's replay would publish under the id of its lost event, which the order's inbox drops. */
+    @Test
+    void replayed_requests_publish_no_balance_that_lacks_the_later_ones() {
+        var restored = new CardStory().play("paid");
+        int kept = story.decisions.size();
+        play("shop q 100, shop r 300, fails r, unseen shop s 300 r=300");
+        story.decisions.stream().skip(kept).forEach(lost -> restored.restore(lost.events(), story.received));
+        int recovered = restored.decisions.size();
+
+        story.received.forEach(restored::receive);
+
+        assertThat(restored.eventsSince(recovered)).doesNotContain("Balance", "WorkOrder");
+        assertThat(restored.sendable()).isEqualTo("REFUND#0");
     }
 
     @Test
