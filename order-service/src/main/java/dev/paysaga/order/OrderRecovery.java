@@ -12,6 +12,7 @@ import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.Reactions;
+import dev.paysaga.order.domain.RestoredOrder;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
@@ -24,7 +25,6 @@ import dev.paysaga.saga.recovery.StateRecovery;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +84,7 @@ final class OrderRecovery implements StateRecovery {
                         && order.terms().reference() != null
                         && !duplicates.containsKey(order.orderId())) {
                     undoRivals(order.orderId(), order.terms(), bodies(published));
+                    replaceAgain(order.terms());
                 }
             }
             return placed.size() + changed;
@@ -133,6 +134,20 @@ final class OrderRecovery implements StateRecovery {
         store.save(orders);
     }
 
+    /** Runs for every restored order of a reference, because the earlier and the queued one can be restored in either order. */
+    private void replaceAgain(Terms terms) {
+        LockedOrders orders = store.lock(terms.number(), requireNonNull(terms.scopedReference()));
+        List<Order> attempts = orders.withReferenceOf(terms);
+        for (Order earlier : attempts) {
+            PublishedHistory.replaceAgain(earlier, attempts).ifPresent(step -> {
+                UUID cause = EventIds.derive(earlier.orderId(), OrderService.SERVICE, step.cause(), 0);
+                orders.record(cause, RECOVERY, step.decision());
+                publish(cause, step.decision().events());
+            });
+        }
+        store.save(orders);
+    }
+
     /**
      * Stores the orders that are missing, as they were placed.
      *
@@ -164,32 +179,25 @@ final class OrderRecovery implements StateRecovery {
     }
 
     /**
-     * Applies the published events until none changes an order: events of two topics have no common order.
+     * Applies the published events to their orders.
      *
      * @return how many orders changed, without those that were just restored
      */
     private int follow(LockedOrders orders, Map<UUID, List<PublishedEvent>> events, Set<UUID> placed) {
         for (Order locked : orders.all()) {
-            var left = new ArrayList<>(events.getOrDefault(locked.orderId(), List.of()));
-            Order now = locked;
-            boolean moved = true;
-            while (moved) {
-                moved = false;
-                for (PublishedEvent published : List.copyOf(left)) {
-                    Order next = PublishedHistory.after(published.body(), now);
-                    if (!next.equals(now)) {
-                        // One cause can publish OrderPaid and outside refunds. Each needs its own history entry.
-                        boolean outside = next.refunds().stream()
-                                .anyMatch(refund -> RefundKind.of(refund.refundNo()) != RefundKind.REQUESTED);
-                        orders.record(
-                                outside ? published.id() : published.cause(), RECOVERY, new Decision(next, List.of()));
-                        left.remove(published);
-                        now = next;
-                        moved = true;
-                    }
-                }
+            RestoredOrder<PublishedEvent> restored =
+                    RestoredOrder.of(locked, events.getOrDefault(locked.orderId(), List.of()), PublishedEvent::body);
+            for (RestoredOrder.Step<PublishedEvent> step : restored.steps()) {
+                // One cause can publish OrderPaid and outside refunds. Each needs its own history entry.
+                boolean outside = step.after().refunds().stream()
+                        .anyMatch(refund -> RefundKind.of(refund.refundNo()) != RefundKind.REQUESTED);
+                orders.record(
+                        outside ? step.event().id() : step.event().cause(),
+                        RECOVERY,
+                        new Decision(step.after(), List.of()));
             }
-            reportContradictions(left, now);
+            publish(EventIds.derive(locked.orderId(), OrderService.SERVICE, "Recovery", 0), restored.unpublished());
+            restored.contradictions().forEach(event -> report(event, restored.order()));
         }
         store.save(orders);
         return (int) orders.changes().stream()
@@ -197,21 +205,23 @@ final class OrderRecovery implements StateRecovery {
                 .count();
     }
 
-    private void reportContradictions(List<PublishedEvent> events, Order order) {
-        for (PublishedEvent event : events) {
-            if (PublishedHistory.contradicts(event.body(), order)) {
-                long amount = event.body() instanceof RefundRequested refund
-                        ? refund.getAmount()
-                        : order.terms().amount();
-                unrecovered.notRecovered(
-                        event.id(),
-                        order.orderId(),
-                        order.merchantId(),
-                        event.body().getSchema().getName() + " for "
-                                + Amounts.format(amount, order.terms().currency()) + " does not fit the "
-                                + order.status() + " order " + order.orderId());
-            }
+    private void publish(UUID cause, List<SpecificRecord> events) {
+        if (!events.isEmpty()) {
+            outbox.append(Announcement.of(cause, events));
         }
+    }
+
+    private void report(PublishedEvent contradiction, Order order) {
+        long amount = contradiction.body() instanceof RefundRequested refund
+                ? refund.getAmount()
+                : order.terms().amount();
+        unrecovered.notRecovered(
+                contradiction.id(),
+                order.orderId(),
+                order.merchantId(),
+                contradiction.body().getSchema().getName() + " for "
+                        + Amounts.format(amount, order.terms().currency()) + " does not fit the " + order.status()
+                        + " order " + order.orderId());
     }
 
     private static List<SpecificRecord> bodies(List<PublishedEvent> published) {

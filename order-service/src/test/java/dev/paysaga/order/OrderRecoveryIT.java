@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.OrderFeed;
@@ -97,6 +98,7 @@ class OrderRecoveryIT {
                             .contains(next));
 
             assertThatALateTwinIsCanceled(next, restored);
+            assertThatAnOvertakenOrderPaidIsPublished(open, restored);
 
             var confirmed = new PublishedEvent(
                     EventIds.next(System.currentTimeMillis()),
@@ -125,6 +127,21 @@ class OrderRecoveryIT {
                 .containsExactly("OrderCanceled", "WorkOrderOpened");
         assertThat(jdbc.queryForObject("select detail from work_orders where kind = 'DUPLICATE_ORDER'", String.class))
                 .contains("T-4", late.toString(), retried.toString(), "6.00 EUR");
+    }
+
+    private void assertThatAnOvertakenOrderPaidIsPublished(UUID unpaid, ConfigurableApplicationContext service) {
+        UUID id = EventIds.next(System.currentTimeMillis());
+        var refund = new RefundRequested(unpaid, merchant, "R-1", "EUR", 300L, null, List.of());
+
+        service.getBean(OrderRecovery.class)
+                .recover(Map.of(unpaid.toString(), List.of(new PublishedEvent(id, id, Instant.now(), refund))));
+
+        assertThat(service.getBean(JdbcTemplate.class)
+                        .queryForList(
+                                "select event_type from outbox where aggregate_id = ? order by seq",
+                                String.class,
+                                unpaid.toString()))
+                .containsExactly("OrderPlaced", "OrderPaid");
     }
 
     private UUID place(String number, ConfigurableApplicationContext service) {

@@ -206,6 +206,16 @@ class ReferencesIT extends OrderTestBase {
     }
 
     @Test
+    void a_restored_order_replaces_the_one_that_it_waits_for() throws Exception {
+        UUID first = attempt("T-1");
+        UUID second = EventIds.next(EventIds.time(first) + 1);
+
+        recover(second, queued(second, "T-2", first));
+
+        assertThat(poll(page(first))).containsExactly("PageClosureRequested");
+    }
+
+    @Test
     void a_restored_order_that_was_started_is_not_started_again() throws Exception {
         UUID first = attempt("T-1");
         UUID second = attempt("T-2");

@@ -113,6 +113,21 @@ public final class PublishedHistory {
                         : Decision.withoutEvents(rival));
     }
 
+    /**
+     * Replaces a card order that another one is queued behind. Until it has a payment page, no event of its own shows that it was replaced.
+     * This is safe even if its own events are restored later, because account-service closes only an unpaid page.
+     *
+     * @param orders those with its reference
+     */
+    public static Optional<References.Step> replaceAgain(Order earlier, List<Order> orders) {
+        boolean awaited = orders.stream()
+                .anyMatch(order -> order.isQueued()
+                        && earlier.orderId().equals(order.attempt().waitsFor()));
+        return awaited && earlier.terms().isCard() && !earlier.isQueued()
+                ? References.replace(earlier)
+                : Optional.empty();
+    }
+
     /** Whether a request repeats this order if that was restored: an unpaid order comes back without its notifyUrl. */
     public static boolean lacksOnlyNotifyUrl(Order stored, Terms requested) {
         return requested.notifyUrl() != null && stored.terms().sameAs(requested.with(requested.outTradeNo(), null));
@@ -140,7 +155,7 @@ public final class PublishedHistory {
             case OrderPaid e -> paid(confirmed(e.getAmount(), now));
             case OrderCanceled e -> now.status().isUndecided() ? now.canceling(e.getReason()) : now;
             case OrderClosed e -> closed(now.status().isUndecided() ? now.canceling(e.getReason()) : now);
-            case RefundRequested e -> refundRequested(e, paid(confirmed(null, now)), now);
+            case RefundRequested e -> refundRequested(e, paidBeforeRefund(now), now);
             case OrderRefunded e -> refunded(e, now);
             case OrderRefundFailed e -> refundFailed(e, now);
             case OrderReviewed e ->
@@ -243,6 +258,11 @@ public final class PublishedHistory {
             return now.confirmed();
         }
         return captured == null ? now : now.captured(captured);
+    }
+
+    /** Only a paid order accepts a refund. */
+    static Order paidBeforeRefund(Order now) {
+        return paid(confirmed(null, now));
     }
 
     private static Order paid(Order now) {

@@ -359,7 +359,7 @@ public final class Reactions {
         return new OrderCanceled(now.orderId(), now.merchantId(), requireNonNull(now.reason()));
     }
 
-    private static Decision paid(Order now) {
+    static Decision paid(Order now) {
         Terms terms = now.terms();
         var events = new ArrayList<SpecificRecord>();
         events.add(new OrderPaid(
