@@ -3,7 +3,6 @@ package dev.paysaga.simulation;
 import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 import static dev.paysaga.simulation.PaymentInvariants.each;
-import static dev.paysaga.simulation.PaymentInvariants.eachAtRest;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
@@ -32,7 +31,9 @@ final class CardInvariants {
                 always("a refund is paid once, and as reported", each(CardInvariants::refundsAreReal)),
                 always(
                         "an order is closed only when its payment is undone",
-                        each(saga -> canReturn(books(saga)) || wasAbandoned(saga) ? null : keepsNothing(saga))),
+                        each(saga -> books(saga).paidLate() || wasAbandoned(saga)
+                                ? null
+                                : keepsAtMost(cameBack(books(saga)), saga))),
                 always(
                         "the payer's details are not stored with the payment",
                         each(saga -> saga.payment().card() instanceof Card card
@@ -40,12 +41,12 @@ final class CardInvariants {
                                         && last.payer() != null
                                 ? "they are in its snapshot"
                                 : null)),
-                atRest("the ledger equals the provider's books", eachAtRest(CardInvariants::ledgerAgrees)),
+                atRest("the ledger equals the provider's books", each(CardInvariants::ledgerAgrees)),
                 atRest(
                         "a canceled order keeps nothing",
-                        eachAtRest(saga -> saga.money().hasOpenWorkOrder() ? null : keepsNothing(saga))),
-                atRest("an unknown outcome has a work order", eachAtRest(CardInvariants::unknownIsReported)),
-                atRest("the merchant knows all refunds and disputes", eachAtRest(CardInvariants::merchantKnows)));
+                        each(saga -> saga.hasUnknownOutcome() ? null : keepsAtMost(shownAsOwed(saga), saga))),
+                atRest("an unknown outcome has a work order", each(CardInvariants::unknownIsReported)),
+                atRest("the merchant knows all refunds and disputes", each(CardInvariants::merchantKnows)));
     }
 
     static boolean isSettled(Saga saga) {
@@ -111,16 +112,21 @@ final class CardInvariants {
                         && decided.action().equals("RETURN"));
     }
 
-    /** Whether money can have come back after the order was closed. */
-    private static boolean canReturn(ProviderBooks books) {
-        return books.paidLate()
-                || books.refunded(RefundStatus.FAILED) > 0
-                || books.disputed().size() == 2;
+    /** What can have come back to the merchant after the order was closed: by a failed refund, or a dispute that was won. */
+    private static long cameBack(ProviderBooks books) {
+        return books.disputed().size() == 2 ? books.captured() : books.refunded(RefundStatus.FAILED);
     }
 
-    private static @Nullable String keepsNothing(Saga saga) {
+    private static long shownAsOwed(Saga saga) {
+        return saga.money()
+                .firstOpen(AccountWorkOrder.Kind.REFUND_OWED)
+                .map(PayerInvariants::owedToPayer)
+                .orElse(0L);
+    }
+
+    private static @Nullable String keepsAtMost(long allowed, Saga saga) {
         Card card = saga.payment().card();
-        if (saga.status() != OrderStatus.CANCELED || card == null || card.page() == null) {
+        if (saga.status() != OrderStatus.CANCELED || card == null) {
             return null;
         }
         ProviderBooks books = books(saga);
@@ -131,7 +137,8 @@ final class CardInvariants {
                         .sum()
                 - books.refunded(RefundStatus.PENDING)
                 - saga.money().provider().pocket().paidElsewhere();
-        return books.stage() == Stage.OPEN || books.stage() == Stage.HELD || kept > 0
+        boolean payable = books.stage() == Stage.OPEN && card.page() != null;
+        return payable || books.stage() == Stage.HELD || kept > allowed
                 ? "canceled, at the provider " + books.stage()
                 : null;
     }
@@ -150,16 +157,21 @@ final class CardInvariants {
                         item.isOpen() && item.suspended() == 0 && item.kind() != AccountWorkOrder.Kind.REFUND_UNCLEAR)
                 .filter(item -> PayerInvariants.owedToPayer(item) == 0)
                 .count();
-        return open == reported || saga.refundIsHeld() || saga.isProcessing()
+        long waiting = calls(saga).stream()
+                .filter(CardCall::open)
+                .filter(call -> call.kind() == CardCall.Kind.REFUND ? saga.refundIsHeld() : saga.isProcessing())
+                .count();
+        // A processing payment can have a work order without a call.
+        return open - waiting <= reported && reported <= open + (saga.isProcessing() ? 1 : 0)
                 ? null
                 : "open calls " + open + ", work orders " + reported;
     }
 
     private static @Nullable String merchantKnows(Saga saga) {
-        if (!saga.status().isPaid() || saga.world().wasSkipped(saga.number())) {
+        if (!(saga.payment().card() instanceof Card card) || saga.lacksEvent()) {
             return null;
         }
-        List<Card.Dispute> disputes = saga.payment().requireCard().disputes();
+        List<Card.Dispute> disputes = card.disputes();
         if (!books(saga).disputed().isEmpty()
                 && disputes.stream()
                         .noneMatch(known ->
@@ -170,6 +182,9 @@ final class CardInvariants {
                 || books(saga).disputed().size() == 1;
         if (saga.order().orElseThrow().risk().atRisk() != atRisk) {
             return atRisk ? "the order does not show its risk" : "the order is still at risk";
+        }
+        if (!saga.status().isPaid()) {
+            return null; // the refunds of a canceled order are part of the payer's balance
         }
         long counted = saga.order().orElseThrow().refundedAmount();
         long real = books(saga).refunded(RefundStatus.SUCCEEDED);

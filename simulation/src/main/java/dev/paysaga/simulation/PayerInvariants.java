@@ -4,7 +4,6 @@ import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 import static dev.paysaga.simulation.CardInvariants.books;
 import static dev.paysaga.simulation.PaymentInvariants.each;
-import static dev.paysaga.simulation.PaymentInvariants.eachAtRest;
 
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
@@ -50,11 +49,11 @@ final class PayerInvariants {
                                 : null)),
                 atRest(
                         "the payer has paid what is due, or one work order shows the difference",
-                        eachAtRest(PayerInvariants::isShown)),
-                atRest("the order shows the payer's balance", eachAtRest(PayerInvariants::shopSees)),
+                        each(PayerInvariants::isShown)),
+                atRest("the order shows the payer's balance", each(PayerInvariants::shopSees)),
                 atRest(
                         "the retry of what is due is accepted",
-                        eachAtRest(saga -> returns == null ? null : acceptsRetries(saga))));
+                        each(saga -> returns == null ? null : acceptsRetries(saga))));
     }
 
     /** The debt that a work order shows; negative if the payer owes it, and 0 if it is about none. */
@@ -85,7 +84,7 @@ final class PayerInvariants {
     }
 
     private static @Nullable String shopSees(Saga saga) {
-        if (!(difference(saga) instanceof Long owed)) {
+        if (saga.lacksEvent() || !(difference(saga) instanceof Long owed)) {
             return null;
         }
         long taken = books(saga).captured();
@@ -96,7 +95,7 @@ final class PayerInvariants {
 
     /** A program without alreadyReturned is refused after a payment elsewhere, as in release 0.5.0. */
     private static @Nullable String acceptsRetries(Saga saga) {
-        if (difference(saga) == null || !saga.status().isPaid()) {
+        if (saga.lacksEvent() || difference(saga) == null || !saga.status().isPaid()) {
             return null;
         }
         Order order = saga.order().orElseThrow();
@@ -122,9 +121,8 @@ final class PayerInvariants {
      */
     private static @Nullable Long difference(Saga saga) {
         boolean undecided = !saga.isTerminal()
-                || saga.world().wasSkipped(saga.number())
                 || Stream.of(Kind.REFUND_UNKNOWN, Kind.PROVIDER_MISMATCH, Kind.REFUND_UNCLEAR)
-                        .anyMatch(kind -> saga.money().firstOpen(kind).isPresent());
+                        .anyMatch(saga::isOpen);
         if (undecided) {
             return null;
         }

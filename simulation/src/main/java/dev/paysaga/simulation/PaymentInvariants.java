@@ -4,6 +4,7 @@ import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.explorer.Invariant;
 import dev.paysaga.explorer.View;
@@ -39,12 +40,10 @@ public final class PaymentInvariants {
 
     private PaymentInvariants() {}
 
-    /** @param stock units on the shelf before the first order */
-    static List<Invariant> all(long stock, boolean byCard) {
-        return all(stock, byCard ? CardInvariants.all() : ofWallets());
-    }
-
-    /** @param ofMethod those that hold only for wallets, or only for cards */
+    /**
+     * @param stock units on the shelf before the first order
+     * @param ofMethod those that hold only for wallets, or only for cards
+     */
     static List<Invariant> all(long stock, List<Invariant> ofMethod) {
         var all = new ArrayList<>(List.of(
                 always("money is conserved", PaymentInvariants::moneyIsConserved),
@@ -63,21 +62,17 @@ public final class PaymentInvariants {
                 always("published outcomes are true", each(PaymentInvariants::announcedOutcomesAreTrue)),
                 atRest(
                         "an order at rest is settled or has a work order",
-                        eachAtRest(saga -> saga.isTerminal() || saga.waitsForPerson() || saga.isProcessing()
+                        each(saga -> saga.isTerminal() || saga.waitsForPerson() || saga.isProcessing()
                                 ? null
                                 : saga.status() + " at rest")),
-                atRest("a settled order holds no money and no stock", eachAtRest(PaymentInvariants::holdsNothing)),
-                atRest(
-                        "a paid order is captured and committed",
-                        eachAtRest(PaymentInvariants::paidIsCapturedAndCommitted)),
-                atRest("refunded goods are restocked", eachAtRest(PaymentInvariants::restocked)),
-                atRest(
-                        "the merchant is notified of each outcome",
-                        eachAtRest(PaymentInvariants::outcomesAreAnnounced))));
+                atRest("a settled order holds no money and no stock", each(PaymentInvariants::holdsNothing)),
+                atRest("a paid order is captured and committed", each(PaymentInvariants::paidIsCapturedAndCommitted)),
+                atRest("refunded goods are restocked", each(PaymentInvariants::restocked)),
+                atRest("the merchant is notified of each outcome", each(PaymentInvariants::outcomesAreAnnounced))));
         return all;
     }
 
-    private static List<Invariant> ofWallets() {
+    static List<Invariant> ofWallets() {
         return List.of(
                 always("held money equals authorized payments", PaymentInvariants::holdsAreAuthorizations),
                 always(
@@ -91,7 +86,7 @@ public final class PaymentInvariants {
                 always(
                         "the merchant owes at most what was captured to suspense",
                         PaymentInvariants::merchantDebtIsCovered),
-                atRest("order and ledger agree on refunds", eachAtRest(PaymentInvariants::refundsAgree)));
+                atRest("order and ledger agree on refunds", each(PaymentInvariants::refundsAgree)));
     }
 
     /** Whether all orders are finished, and no event and no work order is open. */
@@ -225,31 +220,25 @@ public final class PaymentInvariants {
     }
 
     private static @Nullable String refundsAgree(Saga saga) {
-        if (saga.waitsForPerson()) {
-            return null;
-        }
         long counted = saga.order().map(Order::refundedAmount).orElse(0L);
         long paid = saga.payment().refundedAmount();
-        return counted == paid ? null : "refunded by the order " + counted + ", by the ledger " + paid;
+        return counted == paid || counted < paid && saga.lacksEvent()
+                ? null
+                : "refunded by the order " + counted + ", by the ledger " + paid;
     }
 
     private static @Nullable String restocked(Saga saga) {
-        if (saga.waitsForPerson()) {
-            return null;
-        }
         long requested = saga.refunds().stream()
                 .filter(refund -> refund.status() == RefundStatus.COMPLETED || refund.reversed())
                 .filter(refund -> !refund.terms().restock().isEmpty())
                 .count();
-        return requested == saga.unitsRestocked()
+        // Order and inventory each consume RefundCompleted, so either can be behind.
+        return requested == saga.unitsRestocked() || saga.lacksEvent()
                 ? null
                 : "requested restocks " + requested + ", done " + saga.unitsRestocked();
     }
 
     private static @Nullable String outcomesAreAnnounced(Saga saga) {
-        if (saga.waitsForPerson()) {
-            return null;
-        }
         var expected = new TreeSet<String>();
         if (saga.status().isPaid()) {
             expected.add("OrderPaid");
@@ -347,16 +336,27 @@ public final class PaymentInvariants {
             return money().provider().books().stage() == ProviderBooks.Stage.PROCESSING;
         }
 
+        /** Whether the order cannot go on before a person acts. A work order about a debt or a difference does not stop it. */
         boolean waitsForPerson() {
-            return world.isParked(number) || world.wasSkipped(number) || money().hasOpenWorkOrder() || refundIsHeld();
+            return lacksEvent() || hasUnknownOutcome() || isOpen(Kind.REFUND_SUSPENDED) || refundIsHeld();
+        }
+
+        /** Whether a work order asks what has happened at the provider. */
+        boolean hasUnknownOutcome() {
+            return isOpen(Kind.HOLD_UNDECIDED) || isOpen(Kind.REFUND_UNKNOWN) || isOpen(Kind.PROVIDER_MISMATCH);
+        }
+
+        boolean isOpen(Kind kind) {
+            return money().firstOpen(kind).isPresent();
+        }
+
+        /** Whether an event is parked, or was skipped. */
+        boolean lacksEvent() {
+            return world.isParked(number) || world.wasSkipped(number);
         }
 
         boolean isTerminal() {
             return status() == OrderStatus.CANCELED || status().isPaid() && status() != OrderStatus.REFUNDING;
-        }
-
-        boolean isParked() {
-            return world.isParked(number);
         }
     }
 
@@ -370,11 +370,6 @@ public final class PaymentInvariants {
             }
             return null;
         };
-    }
-
-    /** As {@link #each}, but without sagas that have a parked event: they wait for a person. */
-    static Invariant.Check eachAtRest(Function<Saga, @Nullable String> check) {
-        return each(saga -> saga.isParked() ? null : check.apply(saga));
     }
 
     private static long sum(View world, ToLongFunction<Saga> of) {

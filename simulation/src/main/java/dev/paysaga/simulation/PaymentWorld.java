@@ -302,15 +302,15 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
 
     private List<Invariant> invariants() {
         boolean mixed = has(Option.WALLET_FIRST) || has(Option.WALLET_LAST);
-        var all = new ArrayList<>(
-                mixed ? PaymentInvariants.all(units, List.of()) : PaymentInvariants.all(units, has(Option.CARD)));
-        if (has(Option.CARD) && !mixed) {
-            all.addAll(PayerInvariants.all(Returns.of(this)));
-        }
         boolean processing = has(Option.DEBIT) || has(Option.SLOW_HOLD);
-        if (processing && !mixed) {
-            all.addAll(ProcessingInvariants.all(has(Option.CHECKOUT)));
+        var ofCards = new ArrayList<>(CardInvariants.all());
+        ofCards.addAll(PayerInvariants.all(Returns.of(this)));
+        if (processing) {
+            ofCards.addAll(ProcessingInvariants.all(has(Option.CHECKOUT)));
         }
+        List<Invariant> ofMethod = has(Option.CARD) ? ofCards : PaymentInvariants.ofWallets();
+        var all = new ArrayList<>(PaymentInvariants.all(
+                units, mixed ? SomeSagas.byMethod(ofCards, PaymentInvariants.ofWallets()) : ofMethod));
         if (has(Option.REFERENCE)) {
             all.addAll(AttemptInvariants.all(
                     has(Option.IN_TIME) && !has(Option.CANCEL) && !processing && faults.provider() == 0));

@@ -5,7 +5,6 @@ import static dev.paysaga.explorer.Invariant.atRest;
 import static dev.paysaga.simulation.CardInvariants.books;
 import static dev.paysaga.simulation.CardInvariants.wasAbandoned;
 import static dev.paysaga.simulation.PaymentInvariants.each;
-import static dev.paysaga.simulation.PaymentInvariants.eachAtRest;
 import static java.time.Duration.ZERO;
 
 import dev.paysaga.account.domain.provider.ProviderCall;
@@ -43,9 +42,7 @@ final class ProcessingInvariants {
                         "a processing order is neither timed out nor paid again",
                         each(ProcessingInvariants::keepsWaiting)),
                 always("an order is closed only when its payment is decided", each(ProcessingInvariants::staysOpen)),
-                atRest(
-                        "an undecided payment gets a work order after weeks",
-                        eachAtRest(ProcessingInvariants::isWatched)),
+                atRest("an undecided payment gets a work order after weeks", each(ProcessingInvariants::isWatched)),
                 always(
                         "a returned debit is not refunded",
                         each(saga -> saga.money().provider().sending() instanceof ProviderCall.Refund
@@ -53,7 +50,7 @@ final class ProcessingInvariants {
                                                 .anyMatch(known -> known.withdrawn() > 0)
                                 ? "a refund is sent after the return is known"
                                 : null)),
-                atRest("a failed payment cancels its order", eachAtRest(ProcessingInvariants::failureCancels)));
+                atRest("a failed payment cancels its order", each(ProcessingInvariants::failureCancels)));
     }
 
     private static @Nullable String keepsWaiting(Saga saga) {
@@ -81,7 +78,7 @@ final class ProcessingInvariants {
 
     /** A slow capture has the deadline of every capture. */
     private static @Nullable String isWatched(Saga saga) {
-        if (!saga.isProcessing() || saga.isTerminal() || saga.waitsForPerson()) {
+        if (!saga.isProcessing() || saga.isTerminal() || saga.lacksEvent() || saga.hasUnknownOutcome()) {
             return null;
         }
         Card card = saga.payment().requireCard();
@@ -100,7 +97,7 @@ final class ProcessingInvariants {
 
     /** Other invariants ensure that a canceled order has no stock. */
     private static @Nullable String failureCancels(Saga saga) {
-        if (books(saga).stage() != Stage.FAILED || saga.waitsForPerson()) {
+        if (books(saga).stage() != Stage.FAILED || saga.lacksEvent() || saga.hasUnknownOutcome()) {
             return null;
         }
         String reason = saga.payment().reason();
