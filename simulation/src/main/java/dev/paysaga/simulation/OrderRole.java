@@ -197,7 +197,7 @@ final class OrderRole extends ServiceRole {
         return outcome instanceof Outcome.Accepted accepted ? step(accepted.decision()) : null;
     }
 
-    private static Step step(Decision decision) {
+    static Step step(Decision decision) {
         return new Step(Optional.of(unversioned(decision.order())), NOTHING_SHARED, decision.events());
     }
 

@@ -76,7 +76,8 @@ final class Mutants {
                         CardPaymentMutants.all(),
                         CheckoutMutants.all(),
                         PayerMutants.all(),
-                        AttemptMutants.all())
+                        AttemptMutants.all(),
+                        RecoveryMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }
