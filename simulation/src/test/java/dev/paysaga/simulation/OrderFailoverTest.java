@@ -40,7 +40,6 @@ class OrderFailoverTest {
         return List.of(
                 WALLET.canceled().refunds(2).restocked(),
                 WALLET.canceled().refunds(1).and(UNPUBLISHED),
-                CARD.canceled(),
                 PAID.providerFaults(1).and(MANUAL_CAPTURE),
                 PAID.refunds(1).and(FAILING_REFUNDS),
                 PAID.refunds(1).and(UNPUBLISHED),
@@ -61,6 +60,7 @@ class OrderFailoverTest {
 
     static List<PaymentWorld> largeWorlds() {
         return List.of(
+                CARD.canceled(),
                 WALLET.refunds(2).blocked().and(IN_TIME, PROMPT),
                 PAID.and(PROMPT, REVIEW, DISPUTE),
                 PAID.canceled().and(CHECKOUT, DEBIT),
