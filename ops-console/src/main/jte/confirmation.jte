@@ -5,6 +5,9 @@
 @param Confirmation page
 @template.layout(frame = frame, title = "Confirm: " + page.label(), content = @`
 <p class="lead">No money has moved yet. Check each amount and both accounts.</p>
+@if(!page.purpose().isEmpty())
+<div class="note plain" id="purpose"><p><strong>${page.purpose()}</strong></p></div>
+@endif
 @if(page.warning() != null)
 <div class="note warn" role="alert"><p>${page.warning()}</p></div>
 @endif
@@ -20,7 +23,7 @@
 </div>
 <form id="confirmation" method="post" action="${frame.root()}${frame.path()}">
 @template.part.formFields(frame = frame)
-<input type="hidden" name="confirmed" value="${Confirmation.digest(page.transfers())}">
+<input type="hidden" name="confirmed" value="${Confirmation.digest(page.transfers(), page.purpose())}">
 @for(var field : page.fields().entrySet())
 @for(String value : field.getValue())
 <input type="hidden" name="${field.getKey()}" value="${value}">

@@ -39,7 +39,18 @@
 @else
 @if(action == OrderAction.REFUND && order.balance().paidElsewhere() > 0)<div class="note warn" id="paid-elsewhere"><p>Staff have already paid ${order.format(order.balance().paidElsewhere())} to the payer in another way, for a refund that failed. Do not refund that amount again.</p></div>@endif
 @if(page.debitWarning() != null)<div class="note warn" id="debit-warning"><p>${page.debitWarning()}</p></div>@endif
+!{var retries = page.retries();}
+@if(retries.obstacle() != null)<div class="note warn" id="no-retry"><p>${retries.obstacle().text()}</p></div>@endif
+@if(retries.warning() != null)<div class="note warn" id="made-good"><p>${retries.warning()}</p></div>@endif
 <p>Returns money to the payer and notifies the merchant.</p>
+@if(retries.needsChoice())
+<fieldset class="options">
+<legend>An earlier refund failed. What is this refund for?</legend>
+@for(var choice : retries.choices())
+@template.part.radio(name = "purpose", value = choice.value(), chosen = page.purpose(), label = choice.label())
+@endfor
+</fieldset>
+@endif
 <p><label>Amount <input name="amount" required autocomplete="off" inputmode="decimal" value="${page.amount()}"></label></p>
 !{var products = order.restockable();}
 @for(int i = 0; i < products.size(); i++)

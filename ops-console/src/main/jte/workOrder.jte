@@ -9,29 +9,40 @@
 !{boolean aboutLine = order.kind().equals("LINE_SUSPENDED");}
 !{String subject = (aboutLine ? "/finance/lines/" : "/find?q=") + order.about();}
 !{var text = page.text();}
+!{var story = page.story();}
+!{var asked = story.asked();}
+!{boolean severalDebts = story.refunds().debts().size() > 1;}
 @template.layout(frame = frame, title = Text.words(order.kind()), content = @`
-@template.part.outcome(frame = frame, action = page.history().done())
+@template.part.outcome(frame = frame, action = page.history().done(), refusal = story.refusal(page.history().done()))
 @if(page.problem() != null)
 <div class="note bad" role="alert"><p>${page.problem()}</p></div>
 @endif
 <p class="lead" id="what"><strong>${text.what()}</strong></p>
+@if(story.problem() != null)
+<div class="note warn" role="status"><p><strong>The payer, the refunds and the disputes cannot be shown.</strong> account-service ${story.problem()}</p></div>
+@endif
+@if(asked != null && asked.hasFailed())
+<div class="note warn" id="not-paid"><p><strong>${asked.wasWithheld() ? "Paysaga did not send " + asked.name() + ", because it could have repaid the payer twice." : Text.capitalized(asked.name()) + " did not reach the payer either."}</strong> If you answer that it is a new return, nothing is sent. The money is then owed, and a new work order lets you repay it.</p></div>
+@endif
 @if(order.isOpen() && !order.awaitsApproval() || order.isOpen() && order.isRequest())
 <div class="note plain" id="advice"><p><strong>What to do.</strong> ${text.advice()}</p></div>
 @endif
 <dl class="facts">
 @if(page.number() != null)<div><dt>Order</dt><dd>@if(order.kind().equals("PAYMENT_LOST"))${page.number()}@else<a href="${frame.root()}/orders/${String.valueOf(order.about())}">${page.number()}</a>@endif</dd></div>@endif
-@if(order.stake() != null)<div><dt>Amount</dt><dd>${order.stake()}</dd></div>@endif
+@if(asked != null)<div><dt>In question</dt><dd>${Text.capitalized(asked.name())}</dd></div>@endif
+@if(story.amount() != null)<div><dt>Amount</dt><dd>${story.amount()}</dd></div>@endif
 <div><dt>Status</dt><dd><span class="state ${order.isOpen() ? "warn" : "good"}">${Text.words(order.status())}</span></dd></div>
 @if(order.merchantId() != null && !aboutLine)<div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>@endif
 <div><dt>Opened</dt><dd>@template.part.time(at = order.openedAt())</dd></div>
 @if(!order.isOpen())
-<div><dt>Resolution</dt><dd>${Text.words(order.action())} by ${order.actor()}, @template.part.time(at = order.resolvedAt())</dd></div>
+<div><dt>Resolution</dt><dd>${story.resolution()} by ${order.actor()}, @template.part.time(at = order.resolvedAt())</dd></div>
 @if(order.note() != null)<div><dt>Note</dt><dd>${order.note()}</dd></div>@endif
 @endif
 </dl>
+@if(story.payment() != null)@template.part.refundStory(story = story, payment = story.payment())@endif
 <details id="technical" open="${text.needsDetail()}">
 <summary>Technical details</summary>
-<p>${order.detail()}</p>
+@if(!story.hasMisleadingDetail())<p>${order.detail()}</p>@endif
 <dl class="facts">
 @if(money != null)<div><dt>Money in suspense</dt><dd>${money}</dd></div>@endif
 @if(order.refundNo() != null)<div><dt>Refund</dt><dd>${order.refundNo()}</dd></div>@endif
@@ -44,7 +55,7 @@
 </details>
 @if(page.line().stored())<div hx-get="${frame.root()}${subject}" hx-trigger="load" hx-select="#line"></div>@endif
 @if(!page.requests().isEmpty())@template.part.actions(frame = frame, actions = page.requests(), caption = "The proposer's requests for this order")@endif
-@template.part.proposal(frame = frame, service = page.service(), order = order)
+@template.part.proposal(frame = frame, service = page.service(), story = story)
 @if(!page.line().candidates().isEmpty())
 @template.finance.candidates(frame = frame, line = order.aggregateId(), currency = String.valueOf(order.currency()), transfers = page.line().candidates())
 @endif
@@ -58,15 +69,18 @@
 @for(var option : page.options())
 @if((option.needsMoneyScope() || money != null) && !frame.mayMoveMoney())
 <div class="card"><h3>${option.label()}</h3><p>Your token lacks the money scope for this action.</p></div>
+@elseif(story.problem() != null && story.choosesRefund())
+<div class="card"><h3>${option.label()}</h3><p>This action is available when the refunds can be shown.</p></div>
 @else
 !{var form = page.form(option);}
-<form class="card" method="post" action="${frame.root()}/work-orders/${page.service()}/${order.id().toString()}${option.movesMoney() ? "/review" : ""}">
+<form class="card" method="post" action="${frame.root()}/work-orders/${page.service()}/${order.id().toString()}${option.movesMoney() ? "/review" : option.input().choosesRefund() ? "/choice" : ""}">
 <h3>${option.label()}</h3>
 @if(option.action().equals(text.recommended()))<p><span class="state good">Recommended</span></p>@endif
-<p>${option.effect(order.stake())}</p>
+<p>${option.effect(option.input() == Input.DEBT && severalDebts ? "the amount that you choose" : order.stake())}</p>
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
 <input type="hidden" name="action" value="${option.action()}">
+@template.part.refundChoice(story = story, input = option.input(), form = form)
 @if(option.input() == Input.POSTING)
 <p><label>Account <input name="account" required placeholder="merchant/account" value="${form.account()}"></label></p>
 <p><label>Currency <input name="currency" required pattern="[A-Z]{3}" maxlength="3" size="4" value="${form.currency()}"></label></p>
@@ -83,6 +97,9 @@
 </form>
 @endif
 @endfor
+@if(order.isOpenDebt() && story.problem() == null && frame.mayMoveMoney())
+<div class="card"><h3>Retry the refund</h3><p>Sends the money to the payer's payment method again. The form asks which refund you retry.</p><p><a id="retry-refund" class="button quiet" href="${frame.root()}/orders/${order.aggregateId().toString()}/refund">Open the refund form</a></p></div>
+@endif
 </div>
 @endif
 @endif

@@ -22,7 +22,7 @@
 </tbody>
 </table>
 </div>
-@if(!item.refunds().isEmpty())
+@if(!item.refunds().isEmpty() || !item.unlistedRefunds().isEmpty())
 <div class="scroll" tabindex="0" role="region" aria-label="Refunds">
 <table class="stack">
 <caption>Refunds</caption>
@@ -33,9 +33,12 @@
 <td data-label="Requested">@template.part.time(at = refund.createdAt())</td>
 <td data-label="Number">${refund.refundNo()}</td>
 <td class="number" data-label="Amount">${Amounts.format(refund.amount(), currency)}</td>
-<td data-label="State">${Text.refundState(refund.state())} <span class="more">${refund.failure() == null ? null : Text.words(refund.failure())}</span></td>
+<td data-label="State">${Text.refundState(refund.state())} <span class="more">${refund.failure() == null ? null : Text.words(refund.failure())}</span>@template.part.refundPurpose(item = item, purpose = item.purpose(refund))</td>
 <td data-label="Restock">${OrderRows.Units.text(refund.restock())}</td>
 </tr>
+@endfor
+@for(var unlisted : item.unlistedRefunds().entrySet())
+<tr><td></td><td data-label="Number">${unlisted.getKey()}</td><td></td><td data-label="State">Made in the provider's dashboard @template.part.refundPurpose(item = item, purpose = unlisted.getValue())</td><td></td></tr>
 @endfor
 </tbody>
 </table>

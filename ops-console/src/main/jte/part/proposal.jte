@@ -1,10 +1,11 @@
-@import dev.paysaga.console.client.WorkOrderItem
 @import dev.paysaga.console.page.Frame
 @import dev.paysaga.console.workorder.ProposalPages
+@import dev.paysaga.console.workorder.RefundCase
 @import dev.paysaga.console.page.Text
 @param Frame frame
 @param String service
-@param WorkOrderItem order
+@param RefundCase story
+!{var order = story.order();}
 !{var proposal = order.proposal();}
 @if(proposal != null)
 !{String address = "/work-orders/" + service + "/" + order.id();}
@@ -12,7 +13,7 @@
 !{boolean own = frame.operator().subject().equals(proposal.proposer());}
 <h2>${proposal.isPending() ? "Awaiting approval" : "Proposal"}</h2>
 <dl class="facts" id="proposal">
-@for(var fact : ProposalPages.facts(order, proposal).entrySet())
+@for(var fact : ProposalPages.facts(story, proposal).entrySet())
 <div><dt>${fact.getKey()}</dt><dd><strong>${fact.getValue()}</strong></dd></div>
 @endfor
 <div><dt>Proposed by</dt><dd>${proposal.proposer()}, @template.part.time(at = proposal.proposedAt())</dd></div>

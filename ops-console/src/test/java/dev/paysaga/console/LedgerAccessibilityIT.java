@@ -7,6 +7,7 @@ import dev.paysaga.console.fixture.LedgerServer;
 import dev.paysaga.console.fixture.StubCards;
 import dev.paysaga.console.fixture.StubLedger;
 import dev.paysaga.console.fixture.StubOrders;
+import dev.paysaga.console.fixture.StubRefunds;
 import dev.paysaga.console.fixture.StubWebhooks;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testkit.browser.Browser;
@@ -108,6 +109,34 @@ class LedgerAccessibilityIT extends LedgerServer {
                     .isEmpty();
         } finally {
             StubOrders.clear();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"two debts", "canceled refund", "unclear refund", "chargeback", "refund form", "order with debts"
+            })
+    void a_page_about_failed_refunds_has_no_finding(String name) {
+        String page = switch (name) {
+            case "two debts" -> StubRefunds.workOrder("REFUND_OWED", 7000, StubRefunds.TWO_DEBTS, "");
+            case "canceled refund" -> StubRefunds.workOrder("REFUND_OWED", 3000, StubRefunds.CANCELED, "");
+            case "unclear refund" -> StubRefunds.workOrder("REFUND_UNCLEAR", 3000, StubRefunds.WITHHELD, "");
+            case "chargeback" -> {
+                String path = StubRefunds.workOrder("CHARGED_BACK", 10_000, "", "");
+                StubRefunds.disputes();
+                yield path;
+            }
+            case "refund form" -> StubRefunds.order(StubRefunds.TWO_DEBTS + "; R-3 500 FAILED waived=500") + "/refund";
+            default ->
+                StubRefunds.order(
+                        "R-1 3000 FAILED owed=2000; R-2 1000 PENDING R-1:1000; R-3 900 PENDING unclear=900; ~re_4 500 FAILED owed=500");
+        };
+        try {
+            assertThat(new AccessibilityCheck(browser).findings(address(page), name))
+                    .isEmpty();
+        } finally {
+            StubOrders.clear();
+            LEDGER.payments.clear();
         }
     }
 

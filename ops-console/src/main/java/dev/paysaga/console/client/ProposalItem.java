@@ -23,6 +23,7 @@ public record ProposalItem(
 
     public record Decision(
             String action,
+            @Nullable String refundNo,
             @Nullable Long amount,
             @Nullable String currency,
             @Nullable String account,

@@ -66,9 +66,26 @@ public record WorkOrderItem(
 
     /** The amount in question with its currency, also if it is not in suspense; null if there is none. */
     public @Nullable String stake() {
+        if (isNarrowed()) {
+            return null;
+        }
         return subject != null && subject.amount() instanceof Long minor && subject.currency() instanceof String code
                 ? Amounts.format(minor, code)
                 : money();
+    }
+
+    public boolean isOpenDebt() {
+        return kind.equals(WorkOrderKind.REFUND_OWED.name()) && isOpen();
+    }
+
+    /** Whether its decision covered only one of several debts. Its own amount is their sum, which staff must not send. */
+    public boolean isNarrowed() {
+        return kind.equals(WorkOrderKind.REFUND_OWED.name()) && !isOpen() && refundNo != null;
+    }
+
+    /** Whether it was opened for a refund that staff canceled at the provider. Release 0.5.0 did not record that. */
+    public boolean isCanceledRefund() {
+        return subject != null && "CANCELED_BY_STAFF".equals(subject.cause());
     }
 
     /** Whether its money in suspense is what a provider did not refund, so that there is no wallet to pay it to. */

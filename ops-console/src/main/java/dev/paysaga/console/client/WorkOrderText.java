@@ -34,10 +34,13 @@ public record WorkOrderText(
         if (kind == null) {
             return new WorkOrderText("This needs an operator's decision.", "Read the details below.", null, true);
         }
-        String order = number == null ? "an order" : "order " + number;
+        String order = order(number);
         String amount = requireNonNullElse(item.stake(), "money");
         String cause =
                 item.subject() == null ? "" : requireNonNullElse(item.subject().cause(), "");
+        if (item.isNarrowed()) {
+            return closedPart(item, number, "One failed refund", null);
+        }
         if (!item.isOpen() && OWING.contains(kind)) {
             return closedDebt(kind, item, order, amount);
         }
@@ -56,17 +59,14 @@ public record WorkOrderText(
                                 "Unblock the payer's wallet or the merchant's account, then choose “Refund again”.",
                                 "RETRY");
             case REFUND_OWED ->
-                new WorkOrderText(
-                        "A refund for " + order + " failed, so the payer is still owed " + amount + ".",
-                        payElsewhere(amount)
-                                + " If you refund the order again instead, this work order closes by itself. Do not do both.",
-                        "PAY_OUT");
-            case REFUND_UNCLEAR ->
-                new WorkOrderText(
-                        "A refund of " + amount + " for " + order
-                                + " may be the retry of a failed one, or a new return.",
-                        "Find out what it was meant for. Your answer moves no money.",
-                        null);
+                item.isCanceledRefund()
+                        ? canceledRefund(item, number)
+                        : new WorkOrderText(
+                                "A refund for " + order + " failed, so the payer is still owed " + amount + ".",
+                                payElsewhere("the money")
+                                        + " If you retry the refund instead, this work order closes by itself. Do not do both.",
+                                "PAY_OUT");
+            case REFUND_UNCLEAR -> item.isOpen() ? unclearRefund(cause, order, amount) : answered(item, order);
             case CAPTURE_SUSPENDED ->
                 new WorkOrderText(
                         "The payer paid " + amount + " for " + order
@@ -184,6 +184,60 @@ public record WorkOrderText(
         };
     }
 
+    private static String order(@Nullable String number) {
+        return number == null ? "an order" : "order " + number;
+    }
+
+    /** For an open REFUND_OWED. Staff usually cancel a refund because it is a duplicate, so paying it is not recommended. */
+    public static WorkOrderText canceledRefund(WorkOrderItem item, @Nullable String number) {
+        return new WorkOrderText(
+                "Staff canceled a refund for " + order(number) + " in the provider's dashboard. Is "
+                        + requireNonNullElse(item.stake(), "its money") + " still due to the payer?",
+                "Send nothing yet: the canceled refund may have been a duplicate. Compare the refunds below with what the payer has returned,"
+                        + " and ask the colleague who canceled it. Then decide whether it is no longer owed, or must be repaid.",
+                null);
+    }
+
+    /**
+     * For a REFUND_OWED that was decided for one refund.
+     *
+     * @param refund its name
+     * @param paid the payment elsewhere that was recorded, with its currency; null if it is unknown
+     */
+    public static WorkOrderText closedPart(
+            WorkOrderItem item, @Nullable String number, String refund, @Nullable String paid) {
+        String about = refund + " of " + order(number);
+        if (!"PAY_OUT".equals(item.action())) {
+            return new WorkOrderText(about + " is no longer owed, so send no money for it.", "", null);
+        }
+        String outcome = paid == null
+                ? "Send nothing until this work order's page shows the amount."
+                : sendNow(item, paid, "the payer");
+        return new WorkOrderText(about + " is to be paid in another way. " + outcome, "", null);
+    }
+
+    private static WorkOrderText unclearRefund(String cause, String order, String amount) {
+        return new WorkOrderText(
+                "A refund for " + order
+                        + " may be the retry of a failed one, or a new return. The amount in question is " + amount
+                        + ".",
+                (cause.equals("BY_STAFF")
+                                ? "Ask the colleague who made this refund what it was for."
+                                : "Look up in your shop what this refund was for.")
+                        + " Until you answer, failed refunds of this order cannot be retried, paid or written off. Your answer sends no money."
+                        + " If the payer then lacks money or has too much, a new work order opens.",
+                null);
+    }
+
+    private static WorkOrderText answered(WorkOrderItem item, String order) {
+        String answer = switch (requireNonNullElse(item.action(), "")) {
+            case "RETRY" -> "Staff answered that it was a retry.";
+            case "RETURN" -> "Staff answered that it is a new return.";
+            default -> "The answer is no longer needed.";
+        };
+        return new WorkOrderText("The purpose of a refund for " + order + " was unclear. " + answer, "", null);
+    }
+
     /** For a suspended capture of which a part is the payer's. */
     public WorkOrderText afterRepayment() {
         return new WorkOrderText(
@@ -204,13 +258,19 @@ public record WorkOrderText(
     private static WorkOrderText closedDebt(WorkOrderKind kind, WorkOrderItem item, String order, String amount) {
         boolean toMerchant = kind == WorkOrderKind.CAPTURE_SUSPENDED;
         String receiver = toMerchant ? "the merchant" : "the payer";
-        String past = (toMerchant ? "A payment of " : "A refund of ") + amount + " for " + order + " did not reach "
-                + receiver + ". ";
+        String past = item.isCanceledRefund()
+                ? "Staff canceled a refund for " + order + " in the provider's dashboard. "
+                : (toMerchant ? "A payment of " : "A refund of ") + amount + " for " + order + " did not reach "
+                        + receiver + ". ";
         String outcome = "PAY_OUT".equals(item.action())
-                ? "Paysaga has sent no money. Only if you are " + item.actor() + ", send " + amount + " to " + receiver
-                        + " now, unless you already have."
+                ? sendNow(item, amount, receiver)
                 : "This work order was closed in another way, so send no money for it.";
         return new WorkOrderText(past + outcome, "", null);
+    }
+
+    private static String sendNow(WorkOrderItem item, String amount, String receiver) {
+        return "Paysaga has sent no money. Only if you are " + item.actor() + ", send " + amount + " to " + receiver
+                + " now, unless you already have.";
     }
 
     private static String payElsewhere(String amount) {

@@ -7,6 +7,7 @@ import dev.paysaga.console.action.PlannedTransfer;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.order.OrderRows.Units;
 import dev.paysaga.console.order.domain.OrderAction;
+import dev.paysaga.console.order.domain.Retries;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Text;
 import dev.paysaga.events.Amounts;
@@ -52,6 +53,7 @@ public class OrderActionPages {
      * The form.
      *
      * @param amount of a refund, as entered
+     * @param purpose the value of the chosen {@link Retries.Choice}; empty for none
      * @param restock the quantities as entered, by field name
      * @param debitWarning the danger of refunding this order, if it was paid by a debit; null otherwise
      * @param problem why the form was refused; null if it was not
@@ -61,6 +63,8 @@ public class OrderActionPages {
             OrderItem order,
             OrderAction action,
             String amount,
+            Retries retries,
+            String purpose,
             Map<String, String> restock,
             String note,
             @Nullable String debitWarning,
@@ -75,20 +79,33 @@ public class OrderActionPages {
         }
 
         private Content refused(String why) {
-            return new Content(id, order, action, amount, restock, note, debitWarning, "Nothing was done. " + why);
+            return new Content(
+                    id,
+                    order,
+                    action,
+                    amount,
+                    retries,
+                    purpose,
+                    restock,
+                    note,
+                    debitWarning,
+                    "Nothing was done. " + why);
         }
     }
 
     @GetMapping
     View form(@PathVariable UUID id, @PathVariable String name) {
         OrderItem order = orders.order(id);
+        Retries retries = orders.retries(id, order);
         return pages.show(
                 "orderAction",
                 new Content(
                         id,
                         order,
                         action(name),
-                        order.format(order.refundable()),
+                        retries.needsChoice() ? "" : order.format(order.refundable()),
+                        retries,
+                        "",
                         Map.of(),
                         "",
                         debitWarning(id, order, name),
@@ -104,6 +121,7 @@ public class OrderActionPages {
             @RequestParam String number,
             @RequestParam(required = false) @Nullable Long returning,
             @RequestParam(defaultValue = "") String amount,
+            @RequestParam(defaultValue = "") String purpose,
             @RequestParam(defaultValue = "") String note,
             @RequestParam(defaultValue = "") String confirmed,
             @RequestParam Map<String, String> fields) {
@@ -113,7 +131,17 @@ public class OrderActionPages {
             return flow.repeat(key, "/orders/" + id);
         }
         fields.keySet().removeIf(field -> !field.startsWith("restock-"));
-        var form = new Content(id, order, action(name), amount, fields, note, debitWarning(id, order, name), null);
+        var form = new Content(
+                id,
+                order,
+                action(name),
+                amount,
+                orders.retries(id, order),
+                purpose,
+                fields,
+                note,
+                debitWarning(id, order, name),
+                null);
         boolean repaidSince = returning != null && order.balance().returning() > returning;
         if (!form.isPossible()
                 || repaidSince
@@ -151,41 +179,50 @@ public class OrderActionPages {
             return pages.show(
                     HttpStatus.BAD_REQUEST, "orderAction", form.refused("Enter an amount from " + range + "."));
         }
-        String restocking = restock.isEmpty() ? "" : " and restock " + Units.text(restock);
+        Retries.Choice choice = form.retries().choice(form.purpose()).orElse(null);
+        String refusal = choice == null
+                ? "Check the earlier refunds again, and choose what this refund is for."
+                : form.retries().refusal(choice, amount);
+        if (choice == null || refusal != null) {
+            return pages.show(HttpStatus.BAD_REQUEST, "orderAction", form.refused(String.valueOf(refusal)));
+        }
+        String label =
+                "Refund order " + order.number() + (restock.isEmpty() ? "" : " and restock " + Units.text(restock));
         var transfer = new PlannedTransfer(order.format(amount), order.payee(), order.payer());
-        if (!Confirmation.covers(confirmed, List.of(transfer))) {
-            var fields = new HashMap<>(Map.of(
-                    "key", List.of(key.toString()),
-                    "number", List.of(number),
-                    "returning", List.of(String.valueOf(order.balance().returning())),
-                    "amount", List.of(form.amount()),
-                    "note", List.of(form.note())));
-            form.restock().forEach((field, quantity) -> fields.put(field, List.of(quantity)));
+        String purpose = form.retries().purpose(choice);
+        if (!Confirmation.covers(confirmed, List.of(transfer), purpose)) {
             return pages.show(
                     "confirmation",
                     new Confirmation(
-                            "Refund order " + order.number() + restocking,
-                            List.of(transfer),
-                            Stream.of(form.debitWarning(), approval(form, amount))
-                                    .filter(Objects::nonNull)
-                                    .reduce((first, second) -> first + " " + second)
-                                    .orElse(null),
-                            fields));
+                            label, List.of(transfer), purpose, warnings(form, amount), fields(form, key, number)));
         }
-        return send(
-                form,
-                key,
-                "refunds",
-                Map.of(
-                        "refundNo",
-                        number,
-                        "amount",
-                        amount,
-                        "restock",
-                        restock,
-                        "alreadyReturned",
-                        order.balance().returning()),
-                "Refund order " + order.number() + restocking + ": " + transfer);
+        Map<String, Object> body = Map.of(
+                "refundNo", number,
+                "amount", amount,
+                "restock", restock,
+                "alreadyReturned", order.balance().returning(),
+                "replaces", choice.replaces(amount));
+        return send(form, key, "refunds", body, label + ": " + transfer + (purpose.isEmpty() ? "" : ". " + purpose));
+    }
+
+    /** What the confirmation of a refund sends back. */
+    private static Map<String, List<String>> fields(Content form, UUID key, String number) {
+        var fields = new HashMap<>(Map.of(
+                "key", List.of(key.toString()),
+                "number", List.of(number),
+                "returning", List.of(String.valueOf(form.order().balance().returning())),
+                "amount", List.of(form.amount()),
+                "purpose", List.of(form.purpose()),
+                "note", List.of(form.note())));
+        form.restock().forEach((field, quantity) -> fields.put(field, List.of(quantity)));
+        return fields;
+    }
+
+    private @Nullable String warnings(Content form, long amount) {
+        return Stream.of(form.retries().warning(), form.debitWarning(), approval(form, amount))
+                .filter(Objects::nonNull)
+                .reduce((first, second) -> first + " " + second)
+                .orElse(null);
     }
 
     /** @throws NumberFormatException with a message for the user */

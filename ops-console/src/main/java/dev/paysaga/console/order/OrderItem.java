@@ -1,11 +1,14 @@
 package dev.paysaga.console.order;
 
 import dev.paysaga.console.order.domain.ActionNumbers;
+import dev.paysaga.console.order.domain.CardRefund;
+import dev.paysaga.console.order.domain.FailedRefunds.WalletRefund;
 import dev.paysaga.console.order.domain.OrderAction;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentBalance;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -62,6 +65,48 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
     /** What is left after all open and completed refunds, chargebacks and payments elsewhere. */
     public long refundable() {
         return balance().refundable();
+    }
+
+    /** Whether a refund has failed, including one in the provider's dashboard that the order knows only by its debt. */
+    boolean hasFailedRefund() {
+        return balance().promised() > 0
+                || !purposes().isEmpty()
+                || refunds.stream().anyMatch(refund -> refund.state() == REFUND_FAILED);
+    }
+
+    List<WalletRefund> walletRefunds() {
+        return refunds.stream()
+                .map(refund -> new WalletRefund(
+                        refund.refundNo(),
+                        refund.amount(),
+                        refund.state() == REFUND_FAILED,
+                        purpose(refund).replaces()))
+                .toList();
+    }
+
+    /** What account-service has reported, or else what the request stated. */
+    public OrderRows.Purpose purpose(OrderRows.Refund refund) {
+        return purposes()
+                .getOrDefault(
+                        refund.refundNo(),
+                        new OrderRows.Purpose(Objects.requireNonNullElse(refund.replaces(), Map.of()), 0, 0));
+    }
+
+    /** The dashboard refunds that are owed or unclear, but are not among the order's refunds, by number. */
+    public Map<String, OrderRows.Purpose> unlistedRefunds() {
+        var unlisted = new TreeMap<>(purposes());
+        refunds.forEach(refund -> unlisted.remove(refund.refundNo()));
+        unlisted.values().removeIf(purpose -> purpose.owed() == 0 && purpose.unclear() == 0);
+        return unlisted;
+    }
+
+    private Map<String, OrderRows.Purpose> purposes() {
+        OrderRows.BalanceFacts facts = Objects.requireNonNullElse(order.balanceFacts(), OrderRows.BalanceFacts.NONE);
+        return Objects.requireNonNullElse(facts.refunds(), Map.of());
+    }
+
+    public String refundName(String refundNo) {
+        return isCard() ? CardRefund.name(refundNo) : "refund " + refundNo;
     }
 
     /** For each product that was sold from stock, the units that no refund has restocked or claimed; sorted by product. */

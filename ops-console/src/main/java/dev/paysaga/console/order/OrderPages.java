@@ -184,15 +184,13 @@ public class OrderPages {
                 redeliveries,
                 SagaPicture.of(statement, standing, redeliveries, parked),
                 seen == null || seen.traceId() == null ? null : trace(seen.traceId()),
-                statement.cardPayments().isEmpty() ? null : payer(id, operator),
+                statement.cardPayments().isEmpty() ? null : payer(id),
                 item != null && (item.isCard() || item.order().reason() != null) ? reader.summary(id) : null,
                 item == null || item.actions().isEmpty() ? List.of() : reader.proposals(id));
     }
 
-    private @Nullable PayerItem payer(UUID id, Operator operator) {
-        PayerItem.Payment payment = services.get(
-                        "account", "v1/payments/" + id, PayerItem.Payment.class, operator.token())
-                .value();
+    private @Nullable PayerItem payer(UUID id) {
+        PaymentItem payment = PaymentItem.read(id, services).value();
         return payment == null ? null : payment.payer();
     }
 

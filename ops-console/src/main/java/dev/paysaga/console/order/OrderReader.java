@@ -6,7 +6,9 @@ import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
+import dev.paysaga.console.order.domain.FailedRefunds;
 import dev.paysaga.console.order.domain.OrderAction;
+import dev.paysaga.console.order.domain.Retries;
 import dev.paysaga.console.recording.EventStore;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.reconciliation.PublishedEvent;
@@ -70,6 +72,22 @@ final class OrderReader implements RetryCheck {
         return rows == null || rows.cardPayments().isEmpty()
                 ? null
                 : rows.cardPayments().getFirst().refundSafeAt();
+    }
+
+    /** A card's debts come from account-service, because the order lacks those that release 0.5.0 recorded. */
+    Retries retries(UUID id, OrderItem order) {
+        if (!order.isCard()) {
+            return FailedRefunds.ofWallet(order.walletRefunds(), order.currency());
+        }
+        if (!order.hasFailedRefund()) {
+            return new Retries(List.of(), null, order.currency());
+        }
+        PaymentItem payment = PaymentItem.read(id, services).value();
+        Retries known = payment == null ? null : FailedRefunds.ofCard(payment.refunds(), order.currency());
+        // A replica of release 0.5.0 names no debts.
+        return known == null || (!known.needsChoice() && order.balance().unsettled() > 0)
+                ? new Retries(List.of(), Retries.Obstacle.UNKNOWN, order.currency())
+                : known;
     }
 
     Reply<OrderSummary.Page> search(List<String> numbers, List<UUID> ids) {

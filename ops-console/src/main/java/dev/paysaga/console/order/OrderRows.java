@@ -58,10 +58,19 @@ public record OrderRows(
             boolean replaced) {}
 
     /** As in PaymentBalanceChanged. */
-    public record BalanceFacts(long taken, long refunded, long paidElsewhere, long promised, long unintended) {
+    public record BalanceFacts(
+            long taken,
+            long refunded,
+            long paidElsewhere,
+            long promised,
+            long unintended,
+            @Nullable Map<String, Purpose> refunds) {
 
-        static final BalanceFacts NONE = new BalanceFacts(0, 0, 0, 0, 0);
+        static final BalanceFacts NONE = new BalanceFacts(0, 0, 0, 0, 0, null);
     }
+
+    /** As in RefundFacts. */
+    public record Purpose(Map<String, Long> replaces, long unclear, long owed) {}
 
     public record CardTerms(String method, String capture) {
 
@@ -95,6 +104,7 @@ public record OrderRows(
             @Nullable String failure,
             List<Units> restock,
             boolean reversed,
+            @Nullable Map<String, Long> replaces,
             Instant createdAt) {}
 
     public record Reservation(int state, List<Units> lines) {}

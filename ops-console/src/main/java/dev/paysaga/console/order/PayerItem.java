@@ -31,9 +31,6 @@ public record PayerItem(
 
     private static final Set<String> ACRONYMS = Set.of("acss", "blik", "eps", "fpx", "jcb", "oxxo", "twint");
 
-    /** The response of {@code GET /v1/payments/{orderId}}. */
-    record Payment(@Nullable PayerItem payer) {}
-
     /** Such as "Card, Visa, ending in 4242"; empty if nothing is known. */
     public String paidWith() {
         return Stream.concat(

@@ -49,8 +49,11 @@ public final class Text {
 
     /** {@code WORK_ORDER} as {@code Work order}. */
     public static String words(String constant) {
-        String lower = constant.toLowerCase(Locale.ROOT).replace('_', ' ');
-        return lower.isEmpty() ? lower : Character.toUpperCase(lower.charAt(0)) + lower.substring(1);
+        return capitalized(constant.toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    public static String capitalized(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     /** A duration, as {@code 0.2 s} or {@code 5 min}. */

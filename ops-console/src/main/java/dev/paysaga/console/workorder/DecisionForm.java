@@ -2,6 +2,7 @@ package dev.paysaga.console.workorder;
 
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.differences.RecordedDifference;
+import dev.paysaga.console.workorder.domain.RefundChoice;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Counterparty;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Input;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
@@ -12,8 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator entered to resolve a work order. Fields that the action does not need are empty. */
-public record DecisionForm(String action, String note, String amount, String account, String currency) {
+/**
+ * What an operator entered to resolve a work order. Fields that the action does not need are empty.
+ *
+ * @param refund as {@link RefundChoice} reads it
+ */
+public record DecisionForm(String action, String note, String amount, String account, String currency, String refund) {
 
     /** The limit of the services. */
     private static final int LONGEST_NOTE = 1000;
@@ -27,7 +32,7 @@ public record DecisionForm(String action, String note, String amount, String acc
     /** The form as a page first shows it. A posting is filled in from the difference. */
     static DecisionForm initial(Option option, @Nullable RecordedDifference difference) {
         if (option.input() != Input.POSTING || difference == null || difference.currency() == null) {
-            return new DecisionForm(option.action(), "", "", "", "");
+            return new DecisionForm(option.action(), "", "", "", "", "");
         }
         String amount = difference.amount() == null
                 ? ""
@@ -36,7 +41,7 @@ public record DecisionForm(String action, String note, String amount, String acc
         boolean aboutAccount = difference.subject().contains("/")
                 && !difference.subject().startsWith(difference.about().toString());
         return new DecisionForm(
-                option.action(), "", amount, aboutAccount ? difference.subject() : "", difference.currency());
+                option.action(), "", amount, aboutAccount ? difference.subject() : "", difference.currency(), "");
     }
 
     /** Why posting this amount may be a mistake; empty if nothing is known against it. */
@@ -69,7 +74,7 @@ public record DecisionForm(String action, String note, String amount, String acc
         }
         try {
             return switch (option.input()) {
-                case NONE -> null;
+                case NONE, DEBT, REPEATED_REFUND -> null;
                 case POSTING -> postingRefusal();
                 case CONFIRMED_AMOUNT, ACCOUNT -> {
                     long expected = Objects.requireNonNull(order.amount());
@@ -105,7 +110,7 @@ public record DecisionForm(String action, String note, String amount, String acc
     }
 
     /** The request to the service, for a valid form. */
-    Map<String, Object> body(WorkOrderItem order, Option option) {
+    Map<String, Object> body(WorkOrderItem order, Option option, RefundChoice choice) {
         var body = new LinkedHashMap<String, Object>();
         body.put("action", action);
         if (!note.isEmpty()) {
@@ -119,6 +124,12 @@ public record DecisionForm(String action, String note, String amount, String acc
         }
         if (option.movesMoney()) {
             body.put("amount", minorUnits(order));
+        }
+        if (choice instanceof RefundChoice.One one) {
+            body.put("refundNo", one.refund().refundNo());
+            if (one.typed()) {
+                body.put("amount", one.amount());
+            }
         }
         return body;
     }

@@ -6,6 +6,8 @@ import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.ProposalItem;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
+import dev.paysaga.console.order.domain.CardRefund;
+import dev.paysaga.console.page.Text;
 import dev.paysaga.console.workorder.domain.WorkOrderActions;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Counterparty;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
@@ -40,7 +42,8 @@ public class ProposalPages {
     }
 
     /** What an approval would execute, by label. */
-    public static Map<String, String> facts(WorkOrderItem order, ProposalItem proposal) {
+    public static Map<String, String> facts(RefundCase story, ProposalItem proposal) {
+        WorkOrderItem order = story.order();
         var facts = new LinkedHashMap<String, String>();
         ProposalItem.Decision decision = proposal.decision();
         if (decision == null) {
@@ -51,7 +54,9 @@ public class ProposalPages {
                 .findAny()
                 .orElse(null);
         facts.put("Decision", option == null ? decision.action() : option.label());
-        if (decision.amount() != null && decision.currency() != null) {
+        if (story.choosesRefund()) {
+            putChoice(story, decision, facts);
+        } else if (decision.amount() != null && decision.currency() != null) {
             facts.put("Excess amount", Amounts.format(decision.amount(), decision.currency()));
         } else {
             facts.put("Amount", Objects.requireNonNullElse(order.stake(), ""));
@@ -67,6 +72,16 @@ public class ProposalPages {
             facts.put("Proposer's note", decision.note());
         }
         return facts;
+    }
+
+    private static void putChoice(RefundCase story, ProposalItem.Decision decision, Map<String, String> facts) {
+        String chosen = decision.refundNo() == null ? null : Text.capitalized(CardRefund.name(decision.refundNo()));
+        if (decision.action().equals("RETRY")) {
+            facts.put("Retry of", Objects.requireNonNullElse(chosen, "The only failed refund"));
+        } else if (!decision.action().equals("RETURN")) {
+            facts.put("Covers", chosen == null ? "All that is owed" : chosen + " only");
+        }
+        story.proposed(decision).ifPresent(amount -> facts.put("Amount", amount));
     }
 
     @PostMapping("/work-orders/{service}/{id}/{review:approval|rejection}")

@@ -45,9 +45,8 @@ final class TransferPlanner {
     }
 
     /** What recording the payment of a failed refund debits. */
-    PlannedTransfer paidElsewhere(WorkOrderItem order) {
-        return new PlannedTransfer(
-                Objects.requireNonNullElse(order.stake(), ""), payment(order, false), "the payer, outside Paysaga");
+    PlannedTransfer paidElsewhere(WorkOrderItem order, String amount) {
+        return new PlannedTransfer(amount, payment(order, false), "the payer, outside Paysaga");
     }
 
     /** account-service refuses to pay out a suspended capture once a part of it is the payer's. */

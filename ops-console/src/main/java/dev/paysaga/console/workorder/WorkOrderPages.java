@@ -29,6 +29,7 @@ import dev.paysaga.console.page.Query;
 import dev.paysaga.console.page.Text;
 import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.recording.SeenOrder;
+import dev.paysaga.console.workorder.domain.RefundChoice;
 import dev.paysaga.console.workorder.domain.WorkOrderActions;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Input;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
@@ -123,13 +124,14 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             List<Option> options,
             @Nullable RecordedDifference difference,
             SuspendedLine line,
+            RefundCase story,
             ActionFlow.History history,
             List<RecordedAction> requests,
             @Nullable DecisionForm refused,
             @Nullable String problem) {
 
         public WorkOrderText text() {
-            WorkOrderText text = line.difference(order).orElseGet(() -> WorkOrderText.of(order, number));
+            WorkOrderText text = line.difference(order).orElseGet(() -> story.text(number));
             boolean repaid = order.kind().equals("CAPTURE_SUSPENDED") && options.size() == 1;
             return repaid ? text.afterRepayment() : text;
         }
@@ -243,6 +245,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                                 ? differences.find(id).orElse(null)
                                 : null,
                         SuspendedLine.of(order, finance),
+                        RefundCase.of(order, services),
                         flow.history(id, done),
                         requests(order),
                         refused,
@@ -261,8 +264,11 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 .toList();
     }
 
-    /** Forms about money go to {@code review}, which a replica of release 0.2.0 does not have: it would act at once. */
-    @PostMapping({"/{service}/{id}", "/{service}/{id}/review"})
+    /**
+     * Forms about money go to {@code review}, which a replica of release 0.2.0 does not have: it would act at once. Those with a refund go to
+     * {@code choice}, because a replica of release 0.5.0 would decide about all refunds.
+     */
+    @PostMapping({"/{service}/{id}", "/{service}/{id}/review", "/{service}/{id}/choice"})
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
     View decide(
             @PathVariable String service,
@@ -273,30 +279,52 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             @RequestParam(defaultValue = "") String amount,
             @RequestParam(defaultValue = "") String account,
             @RequestParam(defaultValue = "") String currency,
+            @RequestParam(defaultValue = "") String refund,
             @RequestParam(defaultValue = "") String confirmed) {
-        var form = new DecisionForm(action, note, amount, account, currency);
-        WorkOrderItem order = find(service, id);
+        var form = new DecisionForm(action, note, amount, account, currency, refund);
+        String page = "/work-orders/" + service + "/" + id;
+        // Read first: if an earlier click has changed the refunds, that click is recorded by then.
+        RefundCase story = RefundCase.of(find(service, id), services);
+        WorkOrderItem order = story.order();
+        if (story.choosesRefund() && flow.isKnown(key)) {
+            return flow.repeat(key, page);
+        }
+        if (story.choosesRefund() && !order.isOpen()) {
+            return alreadyResolved(service, id);
+        }
         Option option = option(order, action);
-        String refusal = form.refusal(order, option);
+        RefundChoice choice = story.choice(option, form);
+        String refusal = choice instanceof RefundChoice.Refused refused ? refused.why() : form.refusal(order, option);
         if (refusal != null) {
             return show(HttpStatus.BAD_REQUEST, service, id, null, form, "Nothing was done. " + refusal);
         }
-        Plan plan = plan(key, new Row<>(service, order), option, form);
-        if (!Confirmation.covers(confirmed, plan.transfers())) {
+        Plan plan = plan(key, service, story, option, form, choice);
+        String purpose = choice instanceof RefundChoice.One one
+                ? "This covers only " + one.refund().name() + "."
+                : "";
+        if (!Confirmation.covers(confirmed, plan.transfers(), purpose)) {
             return order.isOpen()
-                    ? review(order, option, form, plan.transfers())
-                    : show(HttpStatus.CONFLICT, service, id, null, null, "This work order is already resolved.");
+                    ? review(story, option, form, plan.transfers(), purpose)
+                    : alreadyResolved(service, id);
         }
-        return flow.execute(plan.command(), "/work-orders/" + service + "/" + id);
+        return flow.execute(plan.command(), page);
     }
 
-    private View review(WorkOrderItem order, Option option, DecisionForm form, List<PlannedTransfer> transfers) {
+    private View alreadyResolved(String service, UUID id) {
+        return show(
+                HttpStatus.CONFLICT, service, id, null, null, "Nothing was done. This work order is already resolved.");
+    }
+
+    private View review(
+            RefundCase story, Option option, DecisionForm form, List<PlannedTransfer> transfers, String purpose) {
+        WorkOrderItem order = story.order();
         String amount = option.movesMoney() ? form.formatted(order) : "";
         String warning = differences
                 .find(order.id())
                 .map(difference -> DecisionForm.warning(difference, amount))
                 .filter(text -> !text.isEmpty())
                 .or(() -> SuspendedLine.of(order, finance).warning(form.account()))
+                .or(story::warning)
                 .orElse(option.equals(WorkOrderActions.REDRIVE) ? RedrivePlanner.WARNING : null);
         Map<String, List<String>> fields = Map.of(
                 "key", List.of(UUID.randomUUID().toString()),
@@ -304,15 +332,18 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 "note", List.of(form.note()),
                 "amount", List.of(amount),
                 "account", List.of(form.account()),
-                "currency", List.of(form.currency()));
-        return pages.show("confirmation", new Confirmation(option.label(), transfers, warning, fields));
+                "currency", List.of(form.currency()),
+                "refund", List.of(form.refund()));
+        return pages.show("confirmation", new Confirmation(option.label(), transfers, purpose, warning, fields));
     }
 
     @Override
     protected Item describe(Row<WorkOrderItem> row) {
         WorkOrderItem order = row.item();
-        return new Item(
-                new Ticked(row.service(), order.id()), Text.words(order.kind()), order.summary(), order.stake());
+        String summary = order.isOpenDebt()
+                ? RefundCase.of(order, services).text(order.orderNumber()).what()
+                : order.summary();
+        return new Item(new Ticked(row.service(), order.id()), Text.words(order.kind()), summary, order.stake());
     }
 
     /** Actions that mean the same for all of them, and need nothing but a note and their sum in one currency. */
@@ -324,8 +355,12 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         return offered.getFirst().stream()
                 .filter(option ->
                         !option.needsMoneyScope() || Operator.current().mayMoveMoney())
-                .filter(option -> option.input() == Input.NONE || (option.input() == Input.CONFIRMED_AMOUNT && oneSum))
+                .filter(option -> option.fitsSeveral(oneSum))
                 .filter(option -> offered.stream().allMatch(options -> options.contains(option)))
+                .filter(option -> !option.equals(WorkOrderActions.PAID_ELSEWHERE)
+                        || orders.stream()
+                                .noneMatch(
+                                        order -> RefundCase.of(order, services).needsCheck()))
                 .map(option -> new Choice(
                         option.action(), option.label(), option.effect(), option.movesMoney() ? sums.getFirst() : null))
                 .toList();
@@ -351,29 +386,32 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     @Override
     protected Plan plan(UUID key, Row<WorkOrderItem> row, String action, String note) {
         var form = new DecisionForm(
-                action, note, Objects.requireNonNullElse(row.item().money(), ""), "", "");
-        return plan(key, row, option(row.item(), action), form);
+                action, note, Objects.requireNonNullElse(row.item().money(), ""), "", "", "");
+        var unread = new RefundCase(row.item(), null, null);
+        return plan(key, row.service(), unread, option(row.item(), action), form, new RefundChoice.Whole());
     }
 
-    private Plan plan(UUID key, Row<WorkOrderItem> row, Option option, DecisionForm form) {
-        WorkOrderItem order = row.item();
+    private Plan plan(
+            UUID key, String service, RefundCase story, Option option, DecisionForm form, RefundChoice choice) {
+        WorkOrderItem order = story.order();
         List<PlannedTransfer> transfers = switch (option.input()) {
-            case NONE -> {
-                if (option.equals(WorkOrderActions.PAID_ELSEWHERE)) {
-                    yield List.of(planner.paidElsewhere(order));
-                }
-                yield option.equals(WorkOrderActions.REDRIVE)
-                        ? redrives.of(row.service(), order.aggregateId().toString(), "", null)
+            case NONE, REPEATED_REFUND ->
+                option.equals(WorkOrderActions.REDRIVE)
+                        ? redrives.of(service, order.aggregateId().toString(), "", null)
                         : List.of();
-            }
+            case DEBT ->
+                option.equals(WorkOrderActions.PAID_ELSEWHERE)
+                        ? List.of(planner.paidElsewhere(order, story.amount(choice)))
+                        : List.of();
             case POSTING ->
                 List.of(PlannedTransfer.intoSuspense(form.account(), form.minorUnits(order), form.currency()));
             case CONFIRMED_AMOUNT, ACCOUNT -> List.of(planner.outOfSuspense(order, option, form.account()));
         };
         String path = KIND.resource() + "/" + order.id() + "/resolution";
-        String body = json.writeValueAsString(form.body(order, option));
-        String title = option.label() + ": " + order.kind() + (transfers.isEmpty() ? "" : ", " + transfers.getFirst());
-        return new Plan(new Command(key, row.service(), path, body, order.id(), title, form.note()), transfers);
+        String body = json.writeValueAsString(form.body(order, option, choice));
+        String about = story.choosesRefund() ? story.describe(choice) : order.kind();
+        String title = option.label() + ": " + about + (transfers.isEmpty() ? "" : ", " + transfers.getFirst());
+        return new Plan(new Command(key, service, path, body, order.id(), title, form.note()), transfers);
     }
 
     /** A difference in units of stock cannot be posted. */

@@ -1,7 +1,7 @@
 /**
  * The pages of work orders and parked events, with the transfers that a decision causes. Start at {@code WorkOrderPages}.
  *
- * <p>Uses: action, client, differences, finance, page, recording
+ * <p>Uses: action, client, differences, finance, order, page, recording
  */
 @NullMarked
 package dev.paysaga.console.workorder;

@@ -78,6 +78,41 @@ final class WorkOrderItemTest {
         assertThat(closed.summary().contains("Only if you are alice,")).isEqualTo(action.equals("PAY_OUT"));
     }
 
+    @Test
+    void a_refund_that_staff_canceled_is_a_question_without_a_recommendation() {
+        WorkOrderText text = item("REFUND_OWED", "", new Subject(AGGREGATE, "1001", "EUR", 2000L, "CANCELED_BY_STAFF"))
+                .text();
+
+        assertThat(text.what()).startsWith("Staff canceled").endsWith("Is 20.00 EUR still due to the payer?");
+        assertThat(text.recommended()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAY_OUT, Send nothing until", "WRITE_OFF, no longer owed"})
+    void a_list_does_not_show_the_sum_of_all_debts_for_a_decision_about_one(String action, String summary) {
+        var about = new Subject(AGGREGATE, "1001", "EUR", 2000L, null);
+        var closed = new WorkOrderItem(
+                AGGREGATE,
+                "REFUND_OWED",
+                AGGREGATE,
+                null,
+                "R-1",
+                null,
+                null,
+                "",
+                "RESOLVED",
+                null,
+                action,
+                "alice",
+                null,
+                null,
+                null,
+                about);
+
+        assertThat(closed.summary()).contains(summary).doesNotContain("20.00");
+        assertThat(closed.stake()).isNull();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Off by 6.50 EUR. It closes by itself.                       | Off by 6.50 EUR.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.order.domain.OrderAction;
+import dev.paysaga.console.order.domain.Retries;
 import dev.paysaga.console.page.Frame;
 import dev.paysaga.console.webhook.WebhookDeliveryItem;
 import gg.jte.ContentType;
@@ -81,7 +82,17 @@ class MoneyFormsTest {
                 null,
                 null,
                 List.of());
-        var form = new OrderActionPages.Content(id, statement.item(), OrderAction.REFUND, "", Map.of(), "", null, null);
+        var form = new OrderActionPages.Content(
+                id,
+                statement.item(),
+                OrderAction.REFUND,
+                "",
+                new Retries(List.of(), null, "EUR"),
+                "",
+                Map.of(),
+                "",
+                null,
+                null);
 
         assertThat(render("part/progress.jte", page, mayMoveMoney).contains("/refund"))
                 .isEqualTo(mayMoveMoney);

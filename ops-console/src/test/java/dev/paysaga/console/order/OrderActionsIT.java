@@ -63,6 +63,8 @@ class OrderActionsIT extends LedgerServer {
                 .contains(
                         "/order/v1/orders/" + StubCards.ORDER + "/refunds",
                         "\"amount\":350",
+                        "\"replaces\":{}",
+                        "\"alreadyReturned\":300",
                         "\"refundNo\":\"console-2\"");
         assertThat(jdbc.queryForList("select actor || ': ' || note from actions", String.class))
                 .containsExactly("operator: broken cup");

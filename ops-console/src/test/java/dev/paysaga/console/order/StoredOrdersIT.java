@@ -175,7 +175,7 @@ class StoredOrdersIT extends LedgerServer {
 
     @Test
     void a_refund_restocks_the_confirmed_units(@Autowired JdbcOperations jdbc) throws Exception {
-        String review = review(REFUNDS, Map.of("amount", "5", "restock-0", "1", "restock-1", " 2 "))
+        String review = review(REFUNDS, Map.of("amount", "5", "purpose", "new", "restock-0", "1", "restock-1", " 2 "))
                 .body();
         assertThat(review).contains("and restock 1 × &lt;cup&gt;, red, 2 × tea");
 

@@ -60,7 +60,8 @@ class OfferedActionsTest {
     @CsvSource(textBlock = """
             REFUND_SUSPENDED,          ''
             LINE_SUSPENDED,            ''
-            REFUND_OWED, ''
+            REFUND_OWED,               ''
+            REFUND_UNCLEAR,            ''
             REFUND_UNKNOWN,            ''
             PROVIDER_MISMATCH,         WRITE_OFF
             RECONCILIATION_DIFFERENCE, WRITE_OFF
@@ -135,6 +136,7 @@ class OfferedActionsTest {
                 WorkOrderActions.of(kind, null),
                 null,
                 new SuspendedLine(false, List.of(), List.of()),
+                new RefundCase(order, null, null),
                 new ActionFlow.History(List.of(), null),
                 List.of(),
                 null,

@@ -128,7 +128,7 @@ final class ConsoleRecordsTest {
         response("FindPage$Payment", "account", "get /v1/payments");
         response("FindPage$Payer", "account", "post /v1/payer-searches");
         response("OrderSummary$Page", "order", "post /v1/order-searches");
-        response("PayerItem$Payment", "account", "get /v1/payments/{orderId}");
+        response("PaymentItem", "account", "get /v1/payments/{orderId}");
         response("LineItem", "account", "get /v1/statement-lines/{lineId}");
         response("CandidateItem$Page", "account", "get /v1/statement-lines/{lineId}/candidates");
         response("SourceItem$Page", "account", "get /v1/statement-sources");

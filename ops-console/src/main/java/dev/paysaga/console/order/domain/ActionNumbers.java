@@ -10,13 +10,20 @@ import java.util.stream.IntStream;
  */
 public record ActionNumbers(Set<String> used) {
 
+    private static final String PREFIX = "console-";
+
+    /** Whether the console gives such numbers. */
+    static boolean isOwn(String number) {
+        return number.matches(PREFIX + "[0-9]+");
+    }
+
     /**
      * It changes with each capture or refund. Forms that were opened before share one number, so order-service executes only one of
      * them.
      */
     public String next() {
         return IntStream.iterate(used.size() + 1, number -> number + 1)
-                .mapToObj(number -> "console-" + number)
+                .mapToObj(number -> PREFIX + number)
                 .filter(number -> !used.contains(number))
                 .findFirst()
                 .orElseThrow();

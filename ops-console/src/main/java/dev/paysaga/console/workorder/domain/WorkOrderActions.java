@@ -32,12 +32,24 @@ public final class WorkOrderActions {
             "PAY_OUT",
             "Pay it yourself",
             "Debits the merchant's account, and sends no money. Pay %s to the payer yourself, but only when this work order tells you to.",
-            Input.NONE);
+            Input.DEBT);
 
     private static final Option WAIVE = new Option(
             "WRITE_OFF",
             "No longer owed",
             "Moves no money. The merchant keeps %s, for example because the payer took a voucher.",
+            Input.DEBT);
+
+    private static final Option WAS_RETRY = new Option(
+            "RETRY",
+            "It was a retry",
+            "Sends no money. It was meant for the same return as the refund that you choose, so that return counts once.",
+            Input.REPEATED_REFUND);
+
+    private static final Option NEW_RETURN = new Option(
+            "RETURN",
+            "It is a new return",
+            "Sends no money. The payer is entitled to %s in addition to the other refunds.",
             Input.NONE);
 
     private static final List<Option> UNREFUNDED_CARD = List.of(
@@ -63,7 +75,15 @@ public final class WorkOrderActions {
         /** The amount, and optionally an account. */
         ACCOUNT,
         /** Account, currency and amount of a posting. */
-        POSTING;
+        POSTING,
+        /** One of several debts, or all of them. */
+        DEBT,
+        /** The refund that an unclear one repeats, and optionally the part that does. */
+        REPEATED_REFUND;
+
+        public boolean choosesRefund() {
+            return this == DEBT || this == REPEATED_REFUND;
+        }
 
         public boolean confirmsAmount() {
             return this == CONFIRMED_AMOUNT || this == ACCOUNT;
@@ -112,11 +132,17 @@ public final class WorkOrderActions {
 
         /** As the services decide: a RETURN or a redrive can move money later. */
         public boolean needsMoneyScope() {
-            return movesMoney()
-                    || action.equals("RETURN")
-                    || equals(REDRIVE)
-                    || equals(PAID_ELSEWHERE)
-                    || equals(WAIVE);
+            return movesMoney() || action.equals("RETURN") || equals(REDRIVE) || input.choosesRefund();
+        }
+
+        /** Whether it can apply to several work orders at once. Each unclear refund needs its own answer. */
+        public boolean fitsSeveral(boolean oneCurrency) {
+            return switch (input) {
+                case NONE -> !equals(NEW_RETURN);
+                case DEBT -> true;
+                case CONFIRMED_AMOUNT -> oneCurrency;
+                case ACCOUNT, POSTING, REPEATED_REFUND -> false;
+            };
         }
     }
 
@@ -159,18 +185,7 @@ public final class WorkOrderActions {
                                 "Pay it yourself",
                                 "Sends no money. Pay %s to the merchant yourself, but only when this work order tells you to."));
             case REFUND_OWED -> List.of(PAID_ELSEWHERE, WAIVE);
-            case REFUND_UNCLEAR ->
-                List.of(
-                        new Option(
-                                "RETRY",
-                                "It was a retry",
-                                "Moves no money. %s counts against the failed refund.",
-                                Input.NONE),
-                        new Option(
-                                "RETURN",
-                                "It is a new return",
-                                "Moves no money. %s is due in addition to the failed refund.",
-                                Input.NONE));
+            case REFUND_UNCLEAR -> List.of(WAS_RETRY, NEW_RETURN);
             case REFUND_UNKNOWN ->
                 List.of(new Option(
                         "RETURN",
