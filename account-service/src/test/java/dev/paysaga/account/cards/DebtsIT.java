@@ -81,6 +81,10 @@ class DebtsIT extends CardTestBase {
         post(OPS, resolution, "{'action': 'PAY_OUT'}").expectStatus().isEqualTo(422);
 
         assertThat(debts(order)).containsExactly("REFUND_OWED T-1 300");
+        assertThat(json(get(OPS, resolution.replace("/resolution", "")))
+                        .at("/subject/amount")
+                        .asLong())
+                .isEqualTo(400);
         assertThat(merchantBalance()).isEqualTo(600);
         assertThat(payment(order).path("refunds").findValuesAsString("owed")).containsExactly("300", "0", "0");
     }

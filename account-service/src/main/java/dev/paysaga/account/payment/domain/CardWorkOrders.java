@@ -115,6 +115,11 @@ public final class CardWorkOrders {
         var change = new CardChange(payment, accounts);
         ResolutionAction action = ResolutionAction.of(command.getAction());
         String chosen = command.getRefundNo() == null ? null : Names.normalized(command.getRefundNo());
+        Subject covered = workOrder.kind() == Kind.REFUND_OWED
+                        && chosen != null
+                        && change.debts().owed().get(chosen) instanceof Long part
+                ? PaymentWorkOrders.subject(payment, part, null)
+                : workOrder.subject();
         switch (workOrder.kind()) {
             case REFUND_UNCLEAR -> chosen = RefundQuestions.answer(command, chosen, change);
             case PROVIDER_MISMATCH -> {
@@ -136,7 +141,9 @@ public final class CardWorkOrders {
             }
             default -> resolveDebt(workOrder, action, chosen, change);
         }
-        change.put((workOrder.kind().choosesRefund() ? workOrder.narrowedTo(chosen) : workOrder).resolvedBy(command));
+        change.put(
+                (chosen != null && workOrder.kind().choosesRefund() ? workOrder.narrowedTo(chosen, covered) : workOrder)
+                        .resolvedBy(command));
         return change.decision();
     }
 

@@ -180,10 +180,10 @@ public record AccountWorkOrder(
         return resolved(new Resolution(command.getAction(), command.getActor(), command.getNote()));
     }
 
-    /** This work order with the refund that its decision has chosen; null for all. */
-    public AccountWorkOrder narrowedTo(@Nullable String chosen) {
+    /** This work order with the refund that its decision has chosen, and the amount that this covers. */
+    public AccountWorkOrder narrowedTo(String chosen, @Nullable Subject covered) {
         return new AccountWorkOrder(
-                id, kind, orderId, merchantId, chosen, currency, suspended, detail, resolution, subject);
+                id, kind, orderId, merchantId, chosen, currency, suspended, detail, resolution, covered);
     }
 
     /** This work order when it needs no decision any more. */
