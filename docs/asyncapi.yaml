@@ -766,11 +766,11 @@ components:
             }, {
               "name" : "promised",
               "type" : "long",
-              "doc" : "The sum of all refunds when one of them last failed. It stays owed until later refunds reach it."
+              "doc" : "All new returns less what staff have waived; 0 until a failed refund has left a debt."
             }, {
               "name" : "unintended",
               "type" : "long",
-              "doc" : "What a refund paid after it had been given up and replaced or waived."
+              "doc" : "What refunds and payments elsewhere have paid beyond that."
             }, {
               "name" : "pendingRefunds",
               "type" : {
@@ -798,6 +798,65 @@ components:
               "name" : "version",
               "type" : "int",
               "doc" : "Increases with each of these events of the payment, from 1."
+            }, {
+              "name" : "refunds",
+              "type" : [ "null", {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RefundFacts",
+                  "doc" : "What one refund of a card payment is meant for. Amounts are in minor units.",
+                  "fields" : [ {
+                    "name" : "refundNo",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The refund. Payments elsewhere are listed too, with numbers that begin with ~paid-."
+                  }, {
+                    "name" : "newReturn",
+                    "type" : "long",
+                    "doc" : "The part of its amount that repeats no other refund."
+                  }, {
+                    "name" : "replaces",
+                    "type" : {
+                      "type" : "map",
+                      "values" : "long",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The other parts, by the number of the refund that first granted them."
+                  }, {
+                    "name" : "waived",
+                    "type" : "long",
+                    "doc" : "The part of its debt that staff have decided no longer to owe."
+                  }, {
+                    "name" : "unclear",
+                    "type" : "long",
+                    "doc" : "The part of its amount whose purpose is only a guess, until staff have answered."
+                  }, {
+                    "name" : "owed",
+                    "type" : "long",
+                    "doc" : "What the payer still lacks because it failed; 0 while a replacement is pending."
+                  }, {
+                    "name" : "basis",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "How its purpose is known: STATED, ASSUMED (no refund had failed before it, or it refunds all the rest), GUESSED (also after staff have answered), or UNTRACKED (it failed under a release that recorded no debt for it)."
+                  }, {
+                    "name" : "byStaff",
+                    "type" : "boolean",
+                    "doc" : "False if the merchant's program requested it."
+                  }, {
+                    "name" : "withheld",
+                    "type" : "boolean",
+                    "doc" : "Whether Paysaga did not send it, because it could have made a debt good twice."
+                  } ]
+                }
+              } ],
+              "doc" : "What each refund is meant for. Null until a failed refund has left a debt, and for canceled orders.",
+              "default" : null
             } ]
           }
     PaymentAuthorized:
@@ -2139,6 +2198,20 @@ components:
               "name" : "mostReturned",
               "type" : [ "null", "long" ],
               "doc" : "For an operator's card refund: the most that the payer may have got back once it is paid, in minor units. It is not sent if the provider shows repayments that the operator did not know. Null for no such limit.",
+              "default" : null
+            }, {
+              "name" : "replaces",
+              "type" : [ "null", {
+                "type" : "map",
+                "values" : "long",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The failed refunds that this one retries, by number, each with the minor units meant for it. The rest of the amount is a new return. Null if the caller did not say.",
+              "default" : null
+            }, {
+              "name" : "byOperator",
+              "type" : [ "null", "boolean" ],
+              "doc" : "True if an operator requested it; null if the merchant's program did.",
               "default" : null
             } ]
           }

@@ -102,8 +102,8 @@ class FailedRefundsIT {
         shop.provider.cancelRefund(shop.page);
 
         shop.awaitPayerBalance(1000, 300, 300);
-        assertThat(openWorkOrder().at("/subject/cause").asString()).isEqualTo("CANCELED_BY_STAFF");
-        assertThat(openWorkOrder().path("detail").asString())
+        assertThat(openWorkOrder().at("/subject/cause").asText()).isEqualTo("CANCELED_BY_STAFF");
+        assertThat(openWorkOrder().path("detail").asText())
                 .contains("R-300, 3.00 EUR, COMPLETED", "(merchant_request)");
         shop.resolve("REFUND_OWED", "WRITE_OFF");
         shop.awaitPayerBalance(1000, 300, 0);
