@@ -3,8 +3,8 @@ package dev.paysaga.simulation;
 import static dev.paysaga.explorer.Command.Origin.OUTSIDE;
 import static dev.paysaga.explorer.Command.Origin.SYSTEM;
 
-import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.explorer.Command;
 import dev.paysaga.explorer.Step;
 import dev.paysaga.simulation.AccountRole.Money;

@@ -11,7 +11,7 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.CaptureFailed;
@@ -110,7 +110,7 @@ final class ProviderMove {
         commit(CardCalls.on(number, money.payment(), bank.accounts()));
         review();
         List<CardCall> calls = worker.sendable(money.payment(), bank.accounts()).stream()
-                .filter(call -> !number.delays(call))
+                .filter(call -> !CardCalls.isDelayed(call, number))
                 .toList();
         if (callIndex < calls.size()) {
             commit(worker.sending(calls.get(callIndex), money.payment(), bank.accounts()));

@@ -2,8 +2,8 @@ package dev.paysaga.simulation;
 
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentRefund;
-import dev.paysaga.account.payment.domain.RefundDebts;
-import dev.paysaga.account.payment.domain.RefundPurpose;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.ResolveWorkOrder;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.CardStore;
 import dev.paysaga.account.payment.domain.CardWait;
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;

@@ -14,7 +14,7 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardReviews;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
@@ -169,7 +169,9 @@ final class CardTurns {
                     CardCalls.sendable(step.payment(), step.locked().accounts(step.payment()), rules)) {
                 if (key.refuses(call.kind())) {
                     step.decide((payment, locked) -> CardCalls.on(KEY_REJECTED, call.id(), payment, locked));
-                } else if (!sent.contains(call.purpose()) && !key.delays(call.kind()) && !number.delays(call)) {
+                } else if (!sent.contains(call.purpose())
+                        && !key.delays(call.kind())
+                        && !CardCalls.isDelayed(call, number)) {
                     step.decide((payment, locked) -> CardCalls.sending(call, payment, locked, rules.now()));
                     return Optional.of(new Sending(
                             call.purpose(),

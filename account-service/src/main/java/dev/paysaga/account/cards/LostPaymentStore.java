@@ -2,8 +2,8 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.PaymentProvider.OrderPage;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.StorableText;

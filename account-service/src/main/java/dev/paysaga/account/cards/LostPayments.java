@@ -5,7 +5,7 @@ import dev.paysaga.account.cards.domain.LostPayment;
 import dev.paysaga.account.domain.provider.Outcome;
 import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;

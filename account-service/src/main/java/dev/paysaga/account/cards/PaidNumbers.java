@@ -2,7 +2,7 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.LostPaymentStore.OrderNumber;
 import dev.paysaga.account.payment.LostOrders;
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.saga.recovery.DatabaseReplaced;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

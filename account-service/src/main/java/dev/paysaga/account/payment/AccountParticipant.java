@@ -2,13 +2,13 @@ package dev.paysaga.account.payment;
 
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
-import dev.paysaga.account.payment.domain.LostNumber;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.Reactions;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.shared.AccountProperties;
 import dev.paysaga.account.suspense.SuspendedLines;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;

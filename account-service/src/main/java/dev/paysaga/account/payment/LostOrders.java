@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 
 /** What wallet payments need to know about the card payments that a restore has lost. The cards feature implements it. */
 public interface LostOrders {

@@ -1,7 +1,7 @@
 package dev.paysaga.account.cards.domain;
 
 import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.payment.domain.LostNumber;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.wire.Operations.Subject;

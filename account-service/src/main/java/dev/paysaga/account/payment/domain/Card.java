@@ -2,6 +2,8 @@ package dev.paysaga.account.payment.domain;
 
 import dev.paysaga.account.domain.provider.ProviderCall;
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderPayment;
 import dev.paysaga.events.PaymentBalanceChanged;

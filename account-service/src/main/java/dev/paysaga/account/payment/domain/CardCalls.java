@@ -6,6 +6,7 @@ import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.CardCall.State;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -83,6 +84,11 @@ public final class CardCalls {
                         || call.kind() != Kind.REFUND
                         || call.number().equals(UnwantedCards.CANCEL))
                 .toList();
+    }
+
+    /** No page is created unless its order's number and reference are known to be free. */
+    public static boolean isDelayed(CardCall call, LostNumber number) {
+        return number != LostNumber.FREE && call.kind() == Kind.START;
     }
 
     /** Declines a payment without a page if its order's number or reference has taken money before a restore. */

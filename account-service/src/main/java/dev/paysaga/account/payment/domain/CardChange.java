@@ -3,6 +3,8 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.StockReserved;
@@ -51,7 +53,12 @@ final class CardChange {
     private boolean inquired;
 
     CardChange(Payment payment, PaymentAccounts accounts) {
-        this(payment, accounts, InheritedDebts.purposes(payment));
+        this(
+                payment,
+                accounts,
+                payment.refunds().isEmpty()
+                        ? payment.requireCard().purposes().refunds()
+                        : payment.debts().purposes());
         concernsBalance = !purposes.equals(payment.requireCard().purposes()) && debts().hasHistory();
     }
 
@@ -151,7 +158,7 @@ final class CardChange {
     }
 
     RefundDebts debts() {
-        return new RefundDebts(payment(before.version()), purposes.refunds());
+        return payment(before.version()).storedDebts();
     }
 
     boolean has(Card.Fact fact) {

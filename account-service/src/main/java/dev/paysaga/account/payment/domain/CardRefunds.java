@@ -6,10 +6,14 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.PENDING;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.payment.domain.debts.RefundState;
+import dev.paysaga.account.payment.domain.debts.RefundState.Money;
+import dev.paysaga.account.payment.domain.debts.RefundState.Request;
 import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -143,6 +147,42 @@ final class CardRefunds {
         Set<String> published = change.card().published().pending();
         return !succeeded(change).isEmpty()
                 || pendingUnrequested(change).stream().anyMatch(refund -> !published.contains(refund.refundNo()));
+    }
+
+    static List<RefundState> states(Payment payment) {
+        if (payment.refunds().isEmpty()) {
+            return List.of();
+        }
+        Card card = payment.requireCard();
+        var requests = new HashMap<String, Request>();
+        card.calls().stream()
+                .filter(call -> call.kind() == CardCall.Kind.REFUND)
+                .forEach(call -> requests.put(call.number(), request(call)));
+        Set<String> shown = Set.copyOf(card.refundNos().values());
+        return payment.refunds().stream()
+                .map(refund -> new RefundState(
+                        refund.refundNo(),
+                        refund.amount(),
+                        money(refund, shown.contains(refund.refundNo())),
+                        requests.getOrDefault(refund.refundNo(), Request.NONE),
+                        refund.status().name(),
+                        refund.reason(),
+                        refund.isPaid() ? null : payment.providerReason(refund)))
+                .toList();
+    }
+
+    private static Money money(PaymentRefund refund, boolean shown) {
+        if (!refund.isClaimed()) {
+            return Money.FAILED;
+        }
+        return refund.isPaid() || shown ? Money.LEAVING : Money.UNCONFIRMED;
+    }
+
+    private static Request request(CardCall call) {
+        if (!call.open()) {
+            return Request.ENDED;
+        }
+        return call.sends() == 0 ? Request.UNSENT : Request.SENT;
     }
 
     private static Stream<PaymentRefund> pending(CardChange change) {

@@ -2,6 +2,7 @@ package dev.paysaga.account.payment.domain;
 
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.Amounts;
@@ -159,9 +160,9 @@ final class Debts {
         long amount = Math.abs(debt.owedToPayer());
         String currency = payment.requireTerms().currency();
         PaymentBalance balance = payment.balance();
-        boolean canceled = kind == Kind.REFUND_OWED && RefundStory.wasCanceledByStaff(payment);
+        boolean canceled = kind == Kind.REFUND_OWED && payment.story().wasCanceledByStaff();
         String advice = kind == Kind.REFUND_OWED
-                ? RefundStory.owed(amount, payment)
+                ? payment.story().owed(amount)
                 : "The payer owes " + Amounts.format(amount, currency)
                         + ". Have the merchant contest the dispute or reclaim the money"
                         + " from the payer. WRITE_OFF closes this work order and posts nothing.";

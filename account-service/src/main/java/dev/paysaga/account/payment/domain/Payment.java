@@ -1,5 +1,8 @@
 package dev.paysaga.account.payment.domain;
 
+import dev.paysaga.account.payment.domain.debts.InheritedDebts;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundStory;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.saga.Coded;
@@ -211,7 +214,19 @@ public record Payment(
 
     /** What the refunds of a card payment are meant for, and which are still owed. */
     public RefundDebts debts() {
-        return new RefundDebts(this, InheritedDebts.purposes(this));
+        return card == null
+                ? new RefundDebts(balance(), List.of(), List.of())
+                : InheritedDebts.complete(storedDebts(), requireCard().debt().number() > 0);
+    }
+
+    /** Without what an earlier release has stored in another form. */
+    RefundDebts storedDebts() {
+        return new RefundDebts(
+                balance(), CardRefunds.states(this), requireCard().purposes().refunds());
+    }
+
+    RefundStory story() {
+        return new RefundStory(debts(), requireTerms().currency());
     }
 
     /** Whether a card payment was canceled or declined, so that the merchant must not keep any money. */

@@ -15,6 +15,7 @@ import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;

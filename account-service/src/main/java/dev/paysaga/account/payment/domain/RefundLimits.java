@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.CardCall.State;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RefundKind;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
@@ -91,6 +93,6 @@ final class RefundQuestions {
                 payment,
                 key(asked, question),
                 PaymentWorkOrders.subject(payment, asked.unclear(), asked.byStaff() ? "BY_STAFF" : "BY_SHOP"),
-                RefundStory.question(asked, payment));
+                payment.story().question(asked, payment.requireCard().description() + " (" + payment.orderId() + ")"));
     }
 }

@@ -9,6 +9,7 @@ import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Ledger;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;

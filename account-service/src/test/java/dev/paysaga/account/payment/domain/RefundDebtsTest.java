@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;

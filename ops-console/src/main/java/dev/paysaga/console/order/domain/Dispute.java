@@ -8,15 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status the provider's term
  * @param dueBy the deadline for evidence; null if the bank accepts none
- * @param open null if release 0.3.0 recorded it
  */
 public record Dispute(
         String disputeId,
         String status,
         long amount,
         long withdrawn,
-        @Nullable Instant dueBy,
-        @Nullable Boolean open) {
+        @Nullable Instant dueBy) {
 
     /** Whether staff can contest it. */
     public enum Appeal {
@@ -49,7 +47,7 @@ public record Dispute(
         if (dueBy == null) {
             return Appeal.NOT_ACCEPTED;
         }
-        if (Boolean.FALSE.equals(open) || status.equals("lost")) {
+        if (!status.endsWith("needs_response")) {
             return Appeal.CLOSED;
         }
         return dueBy.isAfter(now) ? Appeal.POSSIBLE : Appeal.TOO_LATE;

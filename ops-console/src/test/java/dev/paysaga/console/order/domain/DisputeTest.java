@@ -11,21 +11,21 @@ final class DisputeTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            needs_response,         true,  1,  POSSIBLE
-            warning_needs_response, ,      1,  POSSIBLE
-            needs_response,         true,  0,  TOO_LATE
-            needs_response,         true,  ,   NOT_ACCEPTED
-            lost,                   false, ,   NOT_ACCEPTED
-            under_review,           true,  1,  SUBMITTED
-            lost,                   ,      1,  CLOSED
-            warning_closed,         false, 1,  CLOSED
-            won,                    false, 1,  WON
+            needs_response,         1,  POSSIBLE
+            warning_needs_response, 1,  POSSIBLE
+            needs_response,         0,  TOO_LATE
+            needs_response,         ,   NOT_ACCEPTED
+            lost,                   ,   NOT_ACCEPTED
+            under_review,           1,  SUBMITTED
+            lost,                   1,  CLOSED
+            warning_closed,         1,  CLOSED
+            won,                    1,  WON
             """)
     void only_an_undecided_dispute_can_be_contested_and_only_before_its_deadline(
-            String status, @Nullable Boolean open, @Nullable Long secondsLeft, Dispute.Appeal appeal) {
+            String status, @Nullable Long secondsLeft, Dispute.Appeal appeal) {
         Instant dueBy = secondsLeft == null ? null : Instant.EPOCH.plusSeconds(secondsLeft);
 
-        assertThat(new Dispute("dp_1", status, 1, 1, dueBy, open).appeal(Instant.EPOCH))
+        assertThat(new Dispute("dp_1", status, 1, 1, dueBy).appeal(Instant.EPOCH))
                 .isEqualTo(appeal);
     }
 }

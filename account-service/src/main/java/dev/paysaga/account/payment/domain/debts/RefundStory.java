@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.debts;
 
 import dev.paysaga.events.Amounts;
 import java.util.List;
@@ -6,67 +6,64 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Tells the story of a payment's refunds in the details of work orders. The payer is not named, since details cannot be erased. */
-final class RefundStory {
+public record RefundStory(RefundDebts debts, String currency) {
 
     private static final int MOST_LISTED = 20;
 
     /** The failure reason of a canceled refund (docs.stripe.com/api/refunds/cancel). */
     private static final String CANCELED_BY_MERCHANT = "merchant_request";
 
-    private RefundStory() {}
-
     /** Whether staff have canceled, at the provider, a refund for something that is owed. It may have been a duplicate. */
-    static boolean wasCanceledByStaff(Payment payment) {
-        RefundDebts debts = payment.debts();
+    public boolean wasCanceledByStaff() {
         Map<String, Long> owed = debts.owed();
-        return payment.refunds().stream()
-                .filter(refund -> CANCELED_BY_MERCHANT.equals(payment.providerReason(refund)))
+        return debts.states().stream()
+                .filter(refund -> CANCELED_BY_MERCHANT.equals(refund.providerReason()))
                 .anyMatch(refund -> owed.containsKey(refund.refundNo())
                         || debts.purpose(refund.refundNo()) instanceof RefundPurpose purpose
                                 && purpose.replaces().keySet().stream().anyMatch(owed::containsKey));
     }
 
-    static String owed(long amount, Payment payment) {
-        String owed = format(amount, payment);
-        String advice = wasCanceledByStaff(payment)
+    public String owed(long amount) {
+        String owed = format(amount);
+        String advice = wasCanceledByStaff()
                 ? "Staff have canceled a refund at the provider, perhaps as a duplicate. Check whether " + owed
                         + " is still due. If it is not, choose WRITE_OFF. Only if it is, refund it again or choose PAY_OUT."
                 : "A refund failed, so " + owed + " is still owed to the payer. Refund it again, or choose PAY_OUT"
                         + " and, once that is accepted, pay it in another way. WRITE_OFF records that it is no longer owed.";
-        return advice + " A decision with a refundNo covers only that refund. " + refunds(payment);
+        return advice + " A decision with a refundNo covers only that refund. " + refunds();
     }
 
-    static String question(RefundPurpose asked, Payment payment) {
-        String part = asked.unclear() == asked.amount()
-                ? ""
-                : "The remaining " + format(asked.unclear(), payment) + " of refund ";
-        return (part.isEmpty() ? "Refund " : part) + asked.refundNo() + " (" + format(asked.amount(), payment) + ") of "
-                + payment.requireCard().description() + " (" + payment.orderId()
-                + ") may be the retry of a failed refund, or a new return. RETRY records that it repeats the refund that you give as"
+    /** @param order names the order for staff */
+    public String question(RefundPurpose asked, String order) {
+        String part =
+                asked.unclear() == asked.amount() ? "" : "The remaining " + format(asked.unclear()) + " of refund ";
+        return (part.isEmpty() ? "Refund " : part) + asked.refundNo() + " (" + format(asked.amount()) + ") of "
+                + order
+                + " may be the retry of a failed refund, or a new return. RETRY records that it repeats the refund that you give as"
                 + " refundNo; add an amount if only a part does. RETURN records that it is a new return. Neither sends money. If the payer then"
-                + " lacks money or has too much, another work order opens. " + refunds(payment);
+                + " lacks money or has too much, another work order opens. " + refunds();
     }
 
-    private static String refunds(Payment payment) {
-        List<PaymentRefund> all = payment.refunds();
-        Map<String, Long> owed = payment.debts().owed();
+    private String refunds() {
+        List<RefundState> all = List.copyOf(debts.states());
+        Map<String, Long> owed = debts.owed();
         return (all.size() > MOST_LISTED ? "The newest refunds: " : "Refunds: ")
                 + all.stream()
                         .skip(Math.max(0, all.size() - MOST_LISTED))
-                        .map(refund -> outcome(refund, payment)
+                        .map(refund -> outcome(refund)
                                 + (owed.get(refund.refundNo()) instanceof Long part
-                                        ? ", " + format(part, payment) + " owed"
+                                        ? ", " + format(part) + " owed"
                                         : ""))
                         .collect(Collectors.joining("; ", "", "."));
     }
 
-    private static String outcome(PaymentRefund refund, Payment payment) {
-        String reason = payment.providerReason(refund) instanceof String term ? term : refund.reason();
-        return refund.refundNo() + ", " + format(refund.amount(), payment) + ", " + refund.status()
+    private String outcome(RefundState refund) {
+        String reason = refund.providerReason() instanceof String term ? term : refund.reason();
+        return refund.refundNo() + ", " + format(refund.amount()) + ", " + refund.status()
                 + (reason == null ? "" : " (" + reason + ")");
     }
 
-    private static String format(long amount, Payment payment) {
-        return Amounts.format(amount, payment.requireTerms().currency());
+    private String format(long amount) {
+        return Amounts.format(amount, currency);
     }
 }

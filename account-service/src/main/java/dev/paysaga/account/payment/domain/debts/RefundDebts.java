@@ -1,9 +1,11 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.debts;
 
-import static dev.paysaga.account.payment.domain.RefundPurpose.sum;
+import static dev.paysaga.account.payment.domain.debts.RefundPurpose.sum;
 
 import dev.paysaga.account.ledger.domain.Reasons;
-import dev.paysaga.account.payment.domain.RefundPurpose.Basis;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose.Basis;
+import dev.paysaga.account.payment.domain.debts.RefundState.Money;
+import dev.paysaga.account.payment.domain.debts.RefundState.Request;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundRequested;
@@ -32,24 +34,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefundDebts {
 
-    private final Payment payment;
-    private final Map<String, PaymentRefund> refunds = new HashMap<>();
+    private final PaymentBalance balance;
+    private final Map<String, RefundState> refunds = new LinkedHashMap<>();
     private final Map<String, RefundPurpose> purposes = new LinkedHashMap<>();
 
     /** By refund: what the refunds that have not failed repeat of it. */
     private final Map<String, Long> madeGood = new HashMap<>();
 
     /** @param known during a recovery, it can have refunds that the payment still lacks. They do not count yet */
-    RefundDebts(Payment payment, Collection<RefundPurpose> known) {
-        this.payment = payment;
-        payment.refunds().forEach(refund -> refunds.put(refund.refundNo(), refund));
+    public RefundDebts(PaymentBalance balance, Collection<RefundState> states, Collection<RefundPurpose> known) {
+        this.balance = balance;
+        states.forEach(refund -> refunds.put(refund.refundNo(), refund));
         known.forEach(purpose -> purposes.put(purpose.refundNo(), purpose));
         all().filter(purpose -> !hasFailed(purpose))
                 .forEach(purpose ->
                         purpose.replaces().forEach((refundNo, part) -> madeGood.merge(refundNo, part, Long::sum)));
     }
 
-    List<RefundPurpose> purposes() {
+    public List<RefundPurpose> purposes() {
         return List.copyOf(purposes.values());
     }
 
@@ -62,7 +64,7 @@ public final class RefundDebts {
 
     /** What the payer still lacks, by failed refund, oldest first. A chargeback or an excess for another return reduces it. */
     public Map<String, Long> owed() {
-        return spread(payment.isUnwanted() ? 0 : payment.balance().unsettled());
+        return spread(balance.canceled() ? 0 : balance.unsettled());
     }
 
     private Map<String, Long> spread(long total) {
@@ -79,20 +81,20 @@ public final class RefundDebts {
     }
 
     /** Whether a failed refund has ever left a debt. */
-    boolean hasHistory() {
-        return !payment.isUnwanted() && debts().findAny().isPresent();
+    public boolean hasHistory() {
+        return !balance.canceled() && debts().findAny().isPresent();
     }
 
     /** As in {@link PaymentBalance}. */
-    long promised() {
+    public long promised() {
         return hasHistory() ? granted() : 0;
     }
 
     /** As in {@link PaymentBalance}. A request that the provider does not show yet has paid nothing, and may still be withheld. */
-    long unintended() {
+    public long unintended() {
         long paid = all().map(this::refund)
-                .filter(refund -> refund.isPaid() || refund.isClaimed() && isShown(refund.refundNo()))
-                .mapToLong(PaymentRefund::amount)
+                .filter(refund -> refund.money() == Money.LEAVING)
+                .mapToLong(RefundState::amount)
                 .sum();
         return hasHistory() ? Math.max(0, paid - granted()) : 0;
     }
@@ -107,7 +109,7 @@ public final class RefundDebts {
         return own(debt) - debt.waived() - madeGood.getOrDefault(debt.refundNo(), 0L);
     }
 
-    Stream<RefundPurpose> debts() {
+    public Stream<RefundPurpose> debts() {
         return all().filter(purpose -> hasFailed(purpose) && own(purpose) > 0);
     }
 
@@ -124,18 +126,17 @@ public final class RefundDebts {
     }
 
     /** @param refundNo the failed refund that staff write off; null for all */
-    RefundDebts waived(@Nullable String refundNo) {
+    public RefundDebts waived(@Nullable String refundNo) {
         // Returns beyond the payment would become owed in place of the waived ones.
-        long beyondPayment = Math.max(0, granted() - payment.capturedAmount());
-        Map<String, Long> parts =
-                refundNo == null ? spread(payment.balance().unsettled() + beyondPayment) : owedFor(refundNo);
+        long beyondPayment = Math.max(0, granted() - balance.taken());
+        Map<String, Long> parts = refundNo == null ? spread(balance.unsettled() + beyondPayment) : owedFor(refundNo);
         return with(parts.entrySet().stream().map(part -> known(part.getKey()).waiving(part.getValue())));
     }
 
     /** @param refundNo the failed refund that staff pay; null for all */
-    RefundDebts paidElsewhere(String number, @Nullable String refundNo) {
+    public RefundDebts paidElsewhere(String number, @Nullable String refundNo) {
         Map<String, Long> parts = refundNo == null ? owed() : owedFor(refundNo);
-        long amount = refundNo == null ? payment.balance().unsettled() : sum(parts);
+        long amount = refundNo == null ? balance.unsettled() : sum(parts);
         return with(Stream.of(RefundPurpose.of(number, amount, parts, Basis.STATED, true)));
     }
 
@@ -151,7 +152,7 @@ public final class RefundDebts {
     // ---- rule 2: once ----
 
     /** Whether others have made good what this pending refund is meant for. */
-    boolean isMadeGood(String refundNo) {
+    public boolean isMadeGood(String refundNo) {
         return purposes.get(refundNo) instanceof RefundPurpose purpose
                 && (madeGood.getOrDefault(refundNo, 0L) > 0
                         || purpose.replaces().keySet().stream().anyMatch(this::isOverpaid));
@@ -164,13 +165,14 @@ public final class RefundDebts {
                 && open(debt) >= 0);
     }
 
-    RefundDebts withheld(String refundNo) {
+    public RefundDebts withheld(String refundNo) {
         return with(Stream.of(known(refundNo).asWithheld()));
     }
 
-    RefundDebts without(Collection<String> refundNos) {
+    public RefundDebts without(Collection<String> refundNos) {
         return new RefundDebts(
-                payment,
+                balance,
+                states(),
                 purposes.values().stream()
                         .filter(purpose -> !refundNos.contains(purpose.refundNo()))
                         .toList());
@@ -178,7 +180,7 @@ public final class RefundDebts {
 
     // ---- rules 3 and 4: the purpose of a new refund ----
 
-    RefundDebts requested(RefundRequested event) {
+    public RefundDebts requested(RefundRequested event) {
         String refundNo = event.getRefundNo();
         long amount = event.getAmount();
         boolean byStaff = Boolean.TRUE.equals(event.getByOperator());
@@ -188,7 +190,7 @@ public final class RefundDebts {
         if (event.getReplaces() instanceof Map<String, Long> stated
                 && !(stated.isEmpty() && mayRepeatDashboard(amount))) {
             if (stated.values().stream().anyMatch(part -> part < 1 || part > amount) || sum(stated) > amount) {
-                throw new ImpossibleTransition(payment, event);
+                throw new ImpossibleTransition("a refund whose parts exceed its amount, or are below 1", event);
             }
             return with(Stream.of(RefundPurpose.of(refundNo, amount, origins(stated), Basis.STATED, byStaff)));
         }
@@ -200,7 +202,7 @@ public final class RefundDebts {
      *
      * @param twin the failed refund that is this one under another number, such as a request that was given up; null if there is none
      */
-    RefundDebts found(String refundNo, long amount, @Nullable String twin) {
+    public RefundDebts found(String refundNo, long amount, @Nullable String twin) {
         if (isRestored(refundNo, amount)) {
             return this;
         }
@@ -213,7 +215,7 @@ public final class RefundDebts {
 
     /** A caller need not know that staff have tried the same return in the dashboard, so its "new return" is not trusted then. */
     private boolean mayRepeatDashboard(long amount) {
-        return debts().anyMatch(debt -> call(debt) == null && own(debt) == amount && open(debt) >= amount);
+        return debts().anyMatch(debt -> request(debt) == Request.NONE && own(debt) == amount && open(debt) >= amount);
     }
 
     /** A published purpose stands. */
@@ -222,18 +224,18 @@ public final class RefundDebts {
     }
 
     /** The provider has refused a request, or staff have given it up. A dashboard refund that overtook it may be meant for the same return. */
-    RefundDebts afterRefusal(String failed) {
-        return reconsider(failed, purpose -> isAfter(purpose.refundNo(), failed) && call(purpose) == null);
+    public RefundDebts afterRefusal(String failed) {
+        return reconsider(failed, purpose -> isAfter(purpose.refundNo(), failed) && request(purpose) == Request.NONE);
     }
 
     /** Staff see a failure at the provider before Paysaga does, so an open request may be their retry, or repeat their dashboard refund. */
-    RefundDebts afterFailureAtProvider(String failed) {
-        boolean inDashboard = purposes.get(failed) instanceof RefundPurpose debt && call(debt) == null;
-        return reconsider(
-                failed,
-                purpose -> call(purpose) instanceof CardCall call
-                        && call.open()
-                        && (inDashboard || call.sends() == 0 && purpose.basis() == Basis.ASSUMED));
+    public RefundDebts afterFailureAtProvider(String failed) {
+        boolean inDashboard = purposes.get(failed) instanceof RefundPurpose debt && request(debt) == Request.NONE;
+        return reconsider(failed, purpose -> switch (request(purpose)) {
+            case UNSENT -> inDashboard || purpose.basis() == Basis.ASSUMED;
+            case SENT -> inDashboard;
+            case NONE, ENDED -> false;
+        });
     }
 
     private RefundDebts reconsider(String failed, Predicate<RefundPurpose> mayRepeat) {
@@ -265,7 +267,7 @@ public final class RefundDebts {
      * @param informed whether its alreadyReturned covers all money that has gone back. That says nothing about waivers
      * @param unsent the refunds that cannot reach the payer before it
      */
-    RefundDebts beforeSending(String refundNo, boolean informed, Collection<String> unsent) {
+    public RefundDebts beforeSending(String refundNo, boolean informed, Collection<String> unsent) {
         if (!(purposes.get(refundNo) instanceof RefundPurpose purpose) || purpose.unclear() < purpose.amount()) {
             return this;
         }
@@ -275,7 +277,7 @@ public final class RefundDebts {
     }
 
     private boolean isAllTheRest(long amount) {
-        return amount == payment.capturedAmount() - returning()
+        return amount == balance.taken() - returning()
                 && question() == null
                 && debts().allMatch(debt -> open(debt) == own(debt));
     }
@@ -333,11 +335,11 @@ public final class RefundDebts {
 
     /** Nothing depends on the purpose of a void refund. */
     public long unclear(RefundPurpose purpose) {
-        return payment.isUnwanted() || isVoid(purpose) ? 0 : purpose.unclear();
+        return balance.canceled() || isVoid(purpose) ? 0 : purpose.unclear();
     }
 
     /** An unclear refund may have made the debt good that this one names. */
-    boolean mustWaitForAnswer(String refundNo) {
+    public boolean mustWaitForAnswer(String refundNo) {
         return purposes.get(refundNo) instanceof RefundPurpose purpose
                 && purpose.basis() == Basis.STATED
                 && !purpose.replaces().isEmpty()
@@ -345,7 +347,7 @@ public final class RefundDebts {
     }
 
     /** Staff say that what is unclear of the asked refund is a new return. */
-    RefundDebts answeredNew() {
+    public RefundDebts answeredNew() {
         RefundPurpose asked = Objects.requireNonNull(question());
         return answered(asked.replacing(confirmed(asked), 0));
     }
@@ -355,7 +357,7 @@ public final class RefundDebts {
      *
      * @param amount the part that repeats it; null for as much as both refunds have
      */
-    RefundDebts answeredRetry(String repeated, @Nullable Long amount) {
+    public RefundDebts answeredRetry(String repeated, @Nullable Long amount) {
         RefundPurpose asked = Objects.requireNonNull(question());
         if (!(purposes.get(repeated) instanceof RefundPurpose other && refunds.containsKey(repeated))
                 || isVoid(other)
@@ -391,8 +393,7 @@ public final class RefundDebts {
     // ---- reading ----
 
     /** For PaymentBalanceChanged; null without {@link #hasHistory}. */
-    @Nullable
-    List<RefundFacts> facts() {
+    public @Nullable List<RefundFacts> facts() {
         if (!hasHistory()) {
             return null;
         }
@@ -418,7 +419,7 @@ public final class RefundDebts {
     RefundDebts with(Stream<RefundPurpose> changed) {
         var next = new LinkedHashMap<>(purposes);
         changed.forEach(purpose -> next.put(purpose.refundNo(), purpose));
-        return new RefundDebts(payment, next.values());
+        return new RefundDebts(balance, states(), next.values());
     }
 
     private long returning() {
@@ -427,33 +428,32 @@ public final class RefundDebts {
                 .sum();
     }
 
-    RefundPurpose known(String refundNo) {
+    public RefundPurpose known(String refundNo) {
         return Objects.requireNonNull(purposes.get(refundNo));
     }
 
-    private PaymentRefund refund(RefundPurpose purpose) {
+    private RefundState refund(RefundPurpose purpose) {
         return Objects.requireNonNull(refunds.get(purpose.refundNo()));
     }
 
     private boolean hasFailed(RefundPurpose purpose) {
-        return !refund(purpose).isClaimed();
+        return refund(purpose).hasFailed();
     }
 
-    private boolean isShown(String refundNo) {
-        return payment.requireCard().refundNos().containsValue(refundNo);
+    private Request request(RefundPurpose purpose) {
+        return refund(purpose).request();
+    }
+
+    Collection<RefundState> states() {
+        return refunds.values();
+    }
+
+    PaymentBalance balance() {
+        return balance;
     }
 
     boolean isAfter(String refundNo, String earlier) {
         List<String> order = List.copyOf(purposes.keySet());
         return order.indexOf(refundNo) > order.indexOf(earlier);
-    }
-
-    /** @return null for a refund that was not requested here */
-    private @Nullable CardCall call(RefundPurpose purpose) {
-        return payment.requireCard().calls().stream()
-                .filter(call ->
-                        call.kind() == CardCall.Kind.REFUND && call.number().equals(purpose.refundNo()))
-                .findFirst()
-                .orElse(null);
     }
 }

@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.debts;
 
 import dev.paysaga.events.RefundFacts;
 import java.util.Collections;
@@ -45,7 +45,7 @@ public record RefundPurpose(
         return new RefundPurpose(refundNo, amount - sum(replaces), replaces, 0, unclear, basis, byStaff, false);
     }
 
-    static RefundPurpose of(RefundFacts facts) {
+    public static RefundPurpose of(RefundFacts facts) {
         return new RefundPurpose(
                 facts.getRefundNo(),
                 facts.getNewReturn(),
@@ -57,7 +57,7 @@ public record RefundPurpose(
                 facts.getWithheld());
     }
 
-    long amount() {
+    public long amount() {
         return newReturn + sum(replaces);
     }
 

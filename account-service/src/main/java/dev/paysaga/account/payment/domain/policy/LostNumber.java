@@ -1,4 +1,4 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.policy;
 
 import dev.paysaga.account.domain.provider.Outcome;
 import dev.paysaga.account.domain.provider.Snapshot;
@@ -50,9 +50,5 @@ public enum LostNumber {
                         && !ownLostPages.contains(accepted.reference())
                 ? new Outcome.Unknown(true, outcome.trace())
                 : outcome;
-    }
-
-    public boolean delays(CardCall call) {
-        return this != FREE && call.kind() == CardCall.Kind.START;
     }
 }

@@ -1,6 +1,6 @@
-package dev.paysaga.account.payment.domain;
+package dev.paysaga.account.payment.domain.debts;
 
-import dev.paysaga.account.payment.domain.RefundPurpose.Basis;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose.Basis;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RefundKind;
 import java.util.Comparator;
@@ -13,59 +13,52 @@ import java.util.stream.Stream;
  * Gives purposes to the refunds that releases up to 0.5.0 have stored, before or during an upgrade. Those keep one sum per payment, and
  * count each later refund as a retry. The purposes grant the same sum, so the balance and its work order stay.
  */
-final class InheritedDebts {
+public final class InheritedDebts {
 
     /** Those releases did not record who requested a refund, but their console numbered its own with this prefix. */
     private static final String CONSOLE = "console-";
 
     private InheritedDebts() {}
 
-    /** The stored purposes, completed for what an earlier release has changed. */
-    static List<RefundPurpose> purposes(Payment payment) {
-        if (!(payment.card() instanceof Card card)) {
-            return List.of();
-        }
-        List<RefundPurpose> stored = card.purposes().refunds();
-        if (payment.refunds().isEmpty() || payment.isUnwanted()) {
-            return stored;
-        }
-        var known = new RefundDebts(payment, stored);
-        List<PaymentRefund> unknown = payment.refunds().stream()
+    /**
+     * Completes the stored purposes for what an earlier release has changed.
+     *
+     * @param hadWorkOrder whether the payment has ever had a work order about a debt
+     */
+    public static RefundDebts complete(RefundDebts known, boolean hadWorkOrder) {
+        PaymentBalance balance = known.balance();
+        List<RefundState> unknown = known.states().stream()
                 .filter(refund -> known.purpose(refund.refundNo()) == null)
                 .toList();
         // Without a new refund, release 0.5.0 can only have written the debts off.
-        return unknown.isEmpty() && (card.promises().promised() > 0 || !known.hasHistory())
-                ? stored
-                : complete(known, unknown, payment).purposes();
-    }
-
-    private static RefundDebts complete(RefundDebts known, List<PaymentRefund> unknown, Payment payment) {
-        PaymentBalance balance = payment.balance();
+        if (balance.canceled() || unknown.isEmpty() && (balance.promised() > 0 || !known.hasHistory())) {
+            return known;
+        }
         long granted = Math.max(balance.promised(), balance.returning() - balance.chargedBack() - balance.unintended());
-        boolean tracked = balance.promised() > 0 || payment.requireCard().debt().number() > 0;
+        boolean tracked = balance.promised() > 0 || hadWorkOrder;
         RefundDebts debts = known.with(unknown.stream().map(refund -> asNewReturn(refund, tracked)));
         for (boolean exactly : List.of(true, false)) {
-            for (PaymentRefund refund : likeliestRetriesFirst(unknown)) {
+            for (RefundState refund : likeliestRetriesFirst(unknown)) {
                 debts = asRetry(refund.refundNo(), exactly, debts.granted() - granted, debts);
             }
         }
         return waiving(debts.granted() - granted, debts);
     }
 
-    private static RefundPurpose asNewReturn(PaymentRefund refund, boolean tracked) {
-        Basis basis = tracked || refund.isClaimed() ? Basis.ASSUMED : Basis.UNTRACKED;
+    private static RefundPurpose asNewReturn(RefundState refund, boolean tracked) {
+        Basis basis = tracked || !refund.hasFailed() ? Basis.ASSUMED : Basis.UNTRACKED;
         return RefundPurpose.of(refund.refundNo(), refund.amount(), Map.of(), basis, isByStaff(refund));
     }
 
-    private static boolean isByStaff(PaymentRefund refund) {
-        return refund.kind() != RefundKind.REQUESTED || refund.refundNo().startsWith(CONSOLE);
+    private static boolean isByStaff(RefundState refund) {
+        return RefundKind.of(refund.refundNo()) != RefundKind.REQUESTED
+                || refund.refundNo().startsWith(CONSOLE);
     }
 
     /** When a refund failed is not known, so a later one may be older than that failure. Staff are the likeliest to have retried. */
-    private static List<PaymentRefund> likeliestRetriesFirst(List<PaymentRefund> refunds) {
+    private static List<RefundState> likeliestRetriesFirst(List<RefundState> refunds) {
         return refunds.reversed().stream()
-                .sorted(Comparator.comparing((PaymentRefund refund) -> !refund.isClaimed())
-                        .thenComparing(refund -> !isByStaff(refund)))
+                .sorted(Comparator.comparing(RefundState::hasFailed).thenComparing(refund -> !isByStaff(refund)))
                 .toList();
     }
 
