@@ -158,6 +158,9 @@ final class CardTurns {
             if (!inquired && CardCalls.needsSnapshot(step.payment())) {
                 return step.finish(retry()); // an event has changed it since the claim
             }
+            if (inquired && step.held().hints() != hints && CardCalls.hasRefundToSend(step.payment())) {
+                return step.finish(end(hints, step, true)); // the hint leaves it due for another inquiry
+            }
             CallRules rules = rules(step);
             LostNumber number = LostNumber.of(
                     step.held().searched() || !provider.listsPages(),

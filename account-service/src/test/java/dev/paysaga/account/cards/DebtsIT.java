@@ -7,6 +7,7 @@ import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
+import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestMethod;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,24 @@ class DebtsIT extends CardTestBase {
                 assertThat(payment(order).at("/refunds/0/reason").asString("")).isEqualTo("REFUNDED_ELSEWHERE"));
         assertThat(stripe.traffic().of(Operation.REFUND)).isEmpty();
         assertThat(debts(order)).isEmpty();
+    }
+
+    @Test
+    void a_refund_is_not_sent_on_an_inquiry_that_began_before_its_request() {
+        UUID order = paidBy(TestMethod.IDEAL);
+        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
+        stripe.callbacks(CallbackMode.LOST);
+        stripe.failNext(Operation.INQUIRE, SandboxFault.HELD_RESPONSE);
+        inquire(order);
+        eventually(() -> assertThat(stripe.traffic().held()).isOne());
+        stripe.refund(page(order), 400);
+        poll(new RefundRequested(order, merchant, "R1", "EUR", 400L, null, List.of(), 400L));
+
+        stripe.release();
+
+        eventually(() ->
+                assertThat(payment(order).at("/refunds/0/status").asString()).isIn("FAILED", "COMPLETED"));
+        assertThat(stripe.traffic().of(Operation.REFUND)).isEmpty();
     }
 
     @Test

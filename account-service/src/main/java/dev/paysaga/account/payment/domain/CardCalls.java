@@ -34,6 +34,14 @@ public final class CardCalls {
         return card.page() != null && !newCapture;
     }
 
+    /**
+     * A refund needs an inquiry that began after its request, and after the provider's last hint. An earlier one can miss a dashboard refund
+     * for the same return.
+     */
+    public static boolean hasRefundToSend(Payment payment) {
+        return active(payment).stream().anyMatch(call -> call.kind() == Kind.REFUND && call.state() != State.ACCEPTED);
+    }
+
     /** Must precede each snapshot, which would fail a refund that an operator gave up as unsent. A lost database may have sent it. */
     public static Decision beforeSnapshot(Payment payment, PaymentAccounts accounts, CallRules rules) {
         var change = new CardChange(payment, accounts);
