@@ -38,13 +38,6 @@ final class WorkOrdersCommandTest {
              "proposal": {"id": "%s", "status": "PENDING", "proposer": "alice",
                           "decision": {"action": "PAY_OUT", "account": "acme/ada", "note": "her top-up"}}}""".formatted(ID, PROPOSAL);
 
-    private static final String PAYMENT_PATH = "/account/v1/payments/o";
-    private static final String PAYMENT = """
-            {"refunds": [{"refundNo": "~paid-1", "amount": 500, "replaces": {"R-1": 500}},
-                         {"refundNo": "~paid-3", "amount": 3000, "replaces": {"R-1": 3000}},
-                         {"refundNo": "R-3", "amount": 100, "replaces": {"R-1": 100}},
-                         {"refundNo": "~paid-4", "amount": 4000, "replaces": {"R-2": 4000}}]}""";
-
     @TempDir
     Path folder;
 
@@ -150,13 +143,12 @@ final class WorkOrdersCommandTest {
             REFUND_UNCLEAR | RETURN    |     | ''             | "amount":null   | This sent no money
             REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | Now pay the payer 70.00 EUR
             REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | Now pay the payer 30.00 EUR
-            REFUND_OWED    | PAY_OUT   | R-9 | ''             | "amount":null   | its amount could not be read
             REFUND_OWED    | WRITE_OFF | R-1 | ''             | "amount":null   | only what is owed for refund R-1
             """)
     void a_decision_about_failed_refunds_can_name_one_and_prints_the_next_step(
             String kind, String action, String refundNo, String options, String sent, String advice) {
         String chosen = refundNo == null ? "" : ", \"refundNo\": \"" + refundNo + "\"";
-        responses.putAll(Map.of(PATH, aboutRefunds(kind, ""), PAYMENT_PATH, PAYMENT));
+        responses.put(PATH, aboutRefunds(kind, ""));
         afterPost = aboutRefunds(kind, ", \"action\": \"" + action + "\"" + chosen);
 
         String command = "work-orders resolve " + ID + " --action " + action
@@ -174,7 +166,7 @@ final class WorkOrdersCommandTest {
     void an_approved_payment_for_one_refund_never_shows_the_total() {
         String proposal = """
                 , "proposal": {"id": "%s", "status": "PENDING", "decision": {"action": "PAY_OUT", "refundNo": "R-1"}}""".formatted(PROPOSAL);
-        responses.putAll(Map.of(PATH, aboutRefunds("REFUND_OWED", proposal), PAYMENT_PATH, PAYMENT));
+        responses.put(PATH, aboutRefunds("REFUND_OWED", proposal));
         afterPost = aboutRefunds("REFUND_OWED", ", \"action\": \"PAY_OUT\", \"refundNo\": \"R-1\"");
 
         assertThat(run("work-orders approve " + ID, "y")).isZero();
@@ -206,9 +198,10 @@ final class WorkOrdersCommandTest {
     }
 
     private static String aboutRefunds(String kind, String more) {
+        boolean decidedForOne = more.contains("refundNo") && !more.contains("proposal");
         return """
                 {"id": "%s", "kind": "%s", "aggregateId": "o", "detail": "70.00 EUR is still owed",
-                 "subject": {"currency": "EUR", "amount": 7000}%s}""".formatted(ID, kind, more);
+                 "subject": {"currency": "EUR", "amount": %d}%s}""".formatted(ID, kind, decidedForOne ? 3000 : 7000, more);
     }
 
     @Test
