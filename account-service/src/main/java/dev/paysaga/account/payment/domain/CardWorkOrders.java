@@ -172,7 +172,7 @@ public final class CardWorkOrders {
                 Debts.open(change) instanceof AccountWorkOrder open && open.id().equals(workOrder.id());
         if (current && workOrder.kind() == Kind.REFUND_OWED && change.debts().question() != null) {
             throw new ImpossibleTransition(
-                    "a debt that a later refund may have made good (resolve REFUND_UNCLEAR first)", action);
+                    "a debt that a later refund may have made good (resolve REFUND_UNCLEAR first)", "a decision");
         }
         if (action == ResolutionAction.PAY_OUT) {
             if (!current || Debts.last(change).owedToPayer() != change.balance().unsettled()) {
