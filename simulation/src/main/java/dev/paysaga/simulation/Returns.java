@@ -163,10 +163,11 @@ record Returns(Meant first, Meant second, long taken) {
                 .filter(refund -> !List.of("REFUNDED_ELSEWHERE", "REFUND_EXCEEDS_CAPTURED")
                         .contains(refund.failure()))
                 .map(Refund::refundNo);
-        Stream<String> owed = facts.keySet().stream()
-                .sorted()
-                .filter(refundNo ->
-                        facts.get(refundNo).owed() > 0 || order.refund(refundNo).isEmpty());
+        Stream<String> owed = facts.entrySet().stream()
+                .filter(fact -> fact.getValue().owed() > 0
+                        || order.refund(fact.getKey()).isEmpty())
+                .map(Map.Entry::getKey)
+                .sorted();
         return Stream.concat(failed, owed)
                 .filter(refundNo -> Meant.isFor(item, refundNo))
                 .findFirst();
