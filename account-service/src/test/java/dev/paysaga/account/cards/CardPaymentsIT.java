@@ -70,9 +70,14 @@ class CardPaymentsIT extends CardTestBase {
                         "RefundCompleted",
                         "PaymentBalanceChanged",
                         "RefundFailed",
+                        "PaymentBalanceChanged",
                         "RefundReported",
+                        // Each change of a chargeback changes what the failed refund owes.
+                        "PaymentBalanceChanged",
                         "PaymentDisputed",
+                        "PaymentBalanceChanged",
                         "PaymentDisputed",
+                        "PaymentBalanceChanged",
                         "PaymentDisputed");
         assertThat(statement("accounts", "accountKey", Account.clearing(providerAccount, "EUR"), "postedByTransfers"))
                 .containsExactly("250");
