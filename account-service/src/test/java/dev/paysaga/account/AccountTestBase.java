@@ -76,6 +76,7 @@ import tools.jackson.databind.JsonNode;
             "account.settlement.grace=0s",
             "account.settlement.pause-factor=0",
             "account.stripe.timeout=2m",
+            "account.cards.closed-accounts=00000000-0000-0000-0000-000000000001",
             "account.cards.first-retry=50ms",
             "account.cards.longest-retry=200ms",
             "account.cards.debit-refund-delay=11d",

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -40,6 +41,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param oldSecret how long the previous webhook secret stays valid
  * @param reviews whether to publish the provider's fraud reviews. Replicas of 0.3.0 park these events, so the default is false for a
  *     database that had provider accounts in that release, and true for all others
+ * @param closedAccounts the ids of provider accounts that no longer exist at the provider. Staff can decide their debts without an inquiry
  */
 @ConfigurationProperties("account.cards")
 public record CardProperties(
@@ -59,7 +61,8 @@ public record CardProperties(
         Duration debitRefundDelay,
         @DefaultValue("31d") Duration holdOverdue,
         @DefaultValue("24h") Duration oldSecret,
-        @Nullable Boolean reviews) {
+        @Nullable Boolean reviews,
+        @DefaultValue List<UUID> closedAccounts) {
 
     /** Reaches any sensible longest-retry without an overflow. */
     private static final int MOST_DOUBLINGS = 20;

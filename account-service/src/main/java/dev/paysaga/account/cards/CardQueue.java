@@ -62,6 +62,7 @@ final class CardQueue {
                 due_at = case when p.hints = e.hints and hinted <= shown then now() + e.pause * interval '1 millisecond'
                               else now() end,
                 inquired_at = case when e.inquired then now() else inquired_at end,
+                inquired_hints = case when e.inquired then e.hints else inquired_hints end,
                 balance_stale = balance_stale and not e.inquired
             from unnest({arrays}) as e ({columns})
             where p.order_id = any(?) and p.order_id = e.order_id and p.turn = e.turn

@@ -78,6 +78,11 @@ public final class ProviderAccountService implements CardSettings {
     }
 
     @Override
+    public boolean isClosed(UUID providerAccountId) {
+        return properties.closedAccounts().contains(providerAccountId);
+    }
+
+    @Override
     public Duration debitRefundDelay() {
         return properties.debitRefundDelay();
     }

@@ -1,10 +1,12 @@
 package dev.paysaga.account.payment;
 
+import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.Reactions;
+import dev.paysaga.account.payment.domain.UnverifiedBalances;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.payment.domain.policy.CardContext;
@@ -26,6 +28,7 @@ import dev.paysaga.saga.state.Cause;
 import dev.paysaga.wire.EventCatalog;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -76,13 +79,14 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
 
     @Override
     protected Supplier<LockedPayments> lock(List<SpecificRecord> events, RoundTrip trip) {
-        inquiries.await(events.stream()
+        Set<UUID> inquired = inquiries.await(events.stream()
                 .filter(ResolveWorkOrder.class::isInstance)
                 .map(ResolveWorkOrder.class::cast)
                 .toList());
         approvals.lockProposals(events);
-        return payments.lock(
+        Supplier<LockedPayments> locked = payments.lock(
                 events.stream().map(AccountParticipant::lockRequest).toList(), trip);
+        return () -> locked.get().afterInquiries(inquired);
     }
 
     @Override
@@ -95,6 +99,12 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
             return record(event, proposed == null ? adjustment : proposed, locked);
         }
         Decision decision = decide(event, payment, locked);
+        // After the decision, which throws for an impossible command, and before it uses the operator's allowance.
+        Optional<Decision> refusal = refusalIfUnverified(event.body(), payment, locked);
+        if (refusal.isPresent()) {
+            locked.record(event.id(), cause(event), payment, refusal.get());
+            return refusal.get().events();
+        }
         AdjustmentDecision proposed =
                 approvals.proposeIfNeeded(event.body(), !decision.transfers().isEmpty(), locked);
         if (proposed != null) {
@@ -172,6 +182,18 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
                         accounts,
                         () -> new AttemptPolicy(locked.now(), properties.refundPauses()),
                         () -> cardContext(received, locked)));
+    }
+
+    private Optional<Decision> refusalIfUnverified(SpecificRecord event, Payment payment, LockedPayments locked) {
+        if (!(event instanceof ResolveWorkOrder command
+                && locked.workOrder(command.getWorkOrderId()) instanceof AccountWorkOrder workOrder)) {
+            return Optional.empty();
+        }
+        boolean closed = payment.card() instanceof Card card
+                && card.providerAccountId() instanceof UUID account
+                && cards.isClosed(account);
+        return UnverifiedBalances.refusal(
+                command, workOrder, payment, locked.accounts(payment), closed || locked.wasInquired(payment.orderId()));
     }
 
     /** For wallet orders. A card order's worker checks that before it asks for a page. */

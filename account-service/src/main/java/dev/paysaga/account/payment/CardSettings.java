@@ -10,6 +10,9 @@ public interface CardSettings {
     /** The provider account for a merchant's new payments. */
     Optional<UUID> activeAccount(String merchantId);
 
+    /** Whether the operator has declared that this account no longer exists at the provider. */
+    boolean isClosed(UUID providerAccountId);
+
     /** How old a card authorization must be to get a work order. */
     Duration holdOverdue();
 

@@ -1,10 +1,13 @@
 package dev.paysaga.account.payment;
 
+import dev.paysaga.account.payment.domain.UnverifiedBalances;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.ResolveWorkOrder;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -16,7 +19,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Has a card payment inquired about before an operator's decision relies on its balance. A refund in the dashboard then counts even if its
- * callback is late. If the provider does not respond, the decision uses the known facts, and a later inquiry reports any excess.
+ * callback is late. {@link UnverifiedBalances} refuses the decision if no inquiry succeeds.
  */
 @Component
 final class DecisionInquiries {
@@ -37,11 +40,15 @@ final class DecisionInquiries {
         ownTransaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     }
 
-    /** Call it before locking any payment, or the worker cannot commit. */
-    void await(List<ResolveWorkOrder> commands) {
-        UUID[] orders = commands.stream().flatMap(this::cardOrder).toArray(UUID[]::new);
+    /**
+     * Call it before locking any payment, or the worker cannot commit.
+     *
+     * @return the orders whose inquiry began after this call, and has succeeded
+     */
+    Set<UUID> await(List<ResolveWorkOrder> commands) {
+        UUID[] orders = commands.stream().flatMap(this::cardOrder).distinct().toArray(UUID[]::new);
         if (orders.length == 0) {
-            return;
+            return Set.of();
         }
         ownTransaction.executeWithoutResult(status -> jdbc.sql(CardStore.DUE_NOW
                         + ", hints = hints + 1, retries = 0 where order_id = any(?) returning provider_account_id")
@@ -50,9 +57,12 @@ final class DecisionInquiries {
                 .set()
                 .forEach(cards::wake));
         long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
-        while (isDue(orders) && System.nanoTime() - deadline < 0) {
+        var inquired = new HashSet<UUID>();
+        while (inquired.size() < orders.length && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL.toNanos());
+            inquired.addAll(inquiredSinceLastHint(orders));
         }
+        return inquired;
     }
 
     private Stream<UUID> cardOrder(ResolveWorkOrder command) {
@@ -74,12 +84,10 @@ final class DecisionInquiries {
                         .stream();
     }
 
-    /** A turn that began before the hint leaves its payment due. */
-    private boolean isDue(UUID[] orders) {
-        return jdbc.sql(
-                        "select exists (select from card_payments where order_id = any(?) and due_at <= clock_timestamp())")
+    private List<UUID> inquiredSinceLastHint(UUID[] orders) {
+        return jdbc.sql("select order_id from card_payments where order_id = any(?) and inquired_hints = hints")
                 .param(orders)
-                .query(Boolean.class)
-                .single();
+                .query((row, number) -> row.getObject(1, UUID.class))
+                .list();
     }
 }

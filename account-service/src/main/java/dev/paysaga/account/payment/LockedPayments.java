@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,6 +55,7 @@ public final class LockedPayments {
     private final Map<String, Optional<UUID>> providerAccounts = new HashMap<>();
     private final List<Payment> due = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
+    private Set<UUID> inquired = Set.of();
 
     /**
      * @param clock reads the database's clock
@@ -140,7 +142,17 @@ public final class LockedPayments {
         return providerAccounts.computeIfAbsent(merchantId, lookUp).orElse(null);
     }
 
+    /** Whether the provider has reported this order's payment for this batch. */
+    boolean wasInquired(UUID orderId) {
+        return inquired.contains(orderId);
+    }
+
     // ---- changing ----
+
+    LockedPayments afterInquiries(Set<UUID> orders) {
+        inquired = orders;
+        return this;
+    }
 
     /** Gives a card payment a turn with its provider after the commit. */
     public void makeDue(Payment payment) {

@@ -2,6 +2,7 @@ package dev.paysaga.account.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.RefundRequested;
@@ -9,15 +10,20 @@ import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestMethod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 
 /** Work orders about debts, and decisions that rely on a payment's balance. */
 class DebtsIT extends CardTestBase {
+
+    @Autowired
+    CardCommits commits;
 
     @Test
     void an_operators_refund_is_not_sent_after_a_dashboard_refund_whose_callback_is_lost() {
@@ -109,14 +115,52 @@ class DebtsIT extends CardTestBase {
     }
 
     @Test
+    void a_debt_is_not_decided_while_the_provider_is_silent() {
+        UUID order = owedWithoutCallbacks();
+        stripe.failAlways(Operation.INQUIRE, SandboxFault.HELD_REQUEST);
+
+        assertThat(json(resolve(order, "PAY_OUT").expectStatus().isEqualTo(409)).toString())
+                .contains("resolution-refused", "is still refused. Send no money yet.");
+        poll(resolve(openWorkOrders(order).getFirst(), order, "WRITE_OFF"));
+
+        assertThat(debts(order)).containsExactly("REFUND_OWED T-1 300");
+        assertThat(merchantBalance()).isEqualTo(1000);
+        stripe.release();
+        resolve(order, "PAY_OUT").expectStatus().isOk();
+        assertThat(merchantBalance()).isEqualTo(700);
+    }
+
+    @Test
+    void an_inquiry_that_began_before_a_decision_does_not_allow_it() {
+        UUID order = owedWithoutCallbacks();
+        workers.stop();
+        inquire(order);
+        long hintsOfTheInquiry = hints(order);
+        stripe.refund(page(order), 300);
+
+        var decision = CompletableFuture.supplyAsync(() -> resolve(order, "PAY_OUT"));
+        eventually(() -> assertThat(hints(order)).isGreaterThan(hintsOfTheInquiry));
+        finishTurn(order, hintsOfTheInquiry, true);
+        finishTurn(order, hints(order), false);
+
+        decision.join().expectStatus().isEqualTo(409);
+        assertThat(transfers(order)).doesNotContain("PAY_OUT");
+    }
+
+    @Test
+    void the_debts_of_an_account_that_is_declared_closed_need_no_inquiry(@Autowired CardProperties properties) {
+        UUID order = owedWithoutCallbacks();
+        stripe.rollApiKey();
+        resolve(order, "PAY_OUT").expectStatus().isEqualTo(409);
+
+        properties.closedAccounts().add(providerAccount);
+
+        resolve(order, "PAY_OUT").expectStatus().isOk();
+    }
+
+    @Test
     void a_refund_in_the_dashboard_counts_before_a_decision_even_without_its_callback() {
-        UUID order = paidBy(TestMethod.IDEAL);
-        poll(refund(order, "R1", "EUR", 300));
-        awaitBalance(700);
-        stripe.failRefund(page(order));
-        awaitDebts(order, "REFUND_OWED T-1 300");
-        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
-        stripe.callbacks(CallbackMode.LOST);
+        UUID order = owedWithoutCallbacks();
         stripe.refund(page(order), 100);
 
         resolve(order, "PAY_OUT").expectStatus().isEqualTo(409);
@@ -162,13 +206,7 @@ class DebtsIT extends CardTestBase {
 
     @Test
     void a_debt_survives_a_replica_of_the_last_release_that_rewrites_the_card(@Autowired ProviderUpkeep upkeep) {
-        UUID order = paidBy(TestMethod.IDEAL);
-        poll(refund(order, "R1", "EUR", 300));
-        awaitBalance(700);
-        stripe.failRefund(page(order));
-        awaitDebts(order, "REFUND_OWED T-1 300");
-        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
-        stripe.callbacks(CallbackMode.LOST);
+        UUID order = owedWithoutCallbacks();
         workers.stop();
         stripe.refund(page(order), 100);
 
@@ -202,6 +240,34 @@ class DebtsIT extends CardTestBase {
         return json(get(OPS, "/v1/statement?sections=cardPayments&orderId=" + order))
                 .at("/cardPayments/0/refundSafeAt")
                 .asString("");
+    }
+
+    private UUID owedWithoutCallbacks() {
+        UUID order = paidBy(TestMethod.IDEAL);
+        poll(refund(order, "R1", "EUR", 300));
+        awaitBalance(700);
+        stripe.failRefund(page(order));
+        awaitDebts(order, "REFUND_OWED T-1 300");
+        eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
+        stripe.callbacks(CallbackMode.LOST);
+        return order;
+    }
+
+    private long hints(UUID order) {
+        return jdbc.sql("select hints from card_payments where order_id = ?")
+                .param(order)
+                .query(Long.class)
+                .single();
+    }
+
+    /** Ends a worker's turn that began when the payment had this many hints. */
+    private void finishTurn(UUID order, long hints, boolean inquired) {
+        UUID turn = UUID.randomUUID();
+        jdbc.sql("update card_payments set turn = ? where order_id = ?")
+                .params(turn, order)
+                .update();
+        var claim = new CardQueue.Claim(order, turn, hints, 0, null, null);
+        commits.finish(new CardQueue.End(claim, hints, CardWait.PROVIDER, Duration.ofMinutes(1), inquired));
     }
 
     private UUID paidBy(TestMethod method) {

@@ -197,6 +197,15 @@ class RefundWorkOrdersIT extends LedgerServer {
     }
 
     @Test
+    void a_refusal_shows_its_reason_without_the_work_orders_advice() throws Exception {
+        String page = get(workOrder("REFUND_OWED", 3000, "R-1 3000 FAILED owed=3000", ""));
+        LEDGER.refusals.add(409);
+
+        assertThat(submit(page, "value=\"WRITE_OFF\"", Map.of()))
+                .contains("Nothing was changed.</strong> Send no money yet.</p>");
+    }
+
+    @Test
     void a_refusal_is_explained_in_words() throws Exception {
         String page = get(workOrder("REFUND_UNCLEAR", 3000, WITHHELD, ""));
         LEDGER.refusals.add(422);

@@ -207,7 +207,7 @@ public record AccountWorkOrder(
     }
 
     /** This work order with the outcome of the last attempt as the first line of its detail. */
-    AccountWorkOrder withLastAttempt(String outcome) {
+    public AccountWorkOrder withLastAttempt(String outcome) {
         String question = detail.substring(detail.indexOf('\n') + 1);
         return new AccountWorkOrder(
                 id, kind, orderId, merchantId, refundNo, currency, suspended, outcome + "\n" + question, resolution);
