@@ -1,2 +1,2 @@
--- The value of hints before the last successful inquiry began. If the two are equal, the payment's snapshot is newer than every hint.
+-- The value of hints at the start of the last inquiry whose refunds and disputes were all recorded.
 alter table card_payments add column inquired_hints bigint;

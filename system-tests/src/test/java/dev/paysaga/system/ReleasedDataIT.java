@@ -70,8 +70,12 @@ final class ReleasedDataIT {
 
     private static final List<String> SERVICES = List.of("order", "inventory", "account", "notification");
 
-    /** The limit with which proposals and API keys were recorded. */
-    private static final Map<String, Object> APPROVAL_LIMIT = Map.of("saga.ops.approval-limits.EUR", "20.00");
+    /** The limit with which proposals and API keys were recorded. No provider runs here, so the account that has the card debts of 0.4.0 is declared closed. */
+    private static final Map<String, Object> SETTINGS = Map.of(
+            "saga.ops.approval-limits.EUR",
+            "20.00",
+            "account.cards.closed-accounts",
+            "00000000-0000-818a-9767-c878d71804db");
 
     private record Arrival(String body, Headers headers) {}
 
@@ -173,7 +177,7 @@ final class ReleasedDataIT {
             services = new ReleasedServices(
                     version, folder, "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
             for (String name : SERVICES) {
-                services.start(name, APPROVAL_LIMIT);
+                services.start(name, SETTINGS);
             }
         }
 

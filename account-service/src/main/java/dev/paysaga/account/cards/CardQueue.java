@@ -62,7 +62,7 @@ final class CardQueue {
                 due_at = case when p.hints = e.hints and hinted <= shown then now() + e.pause * interval '1 millisecond'
                               else now() end,
                 inquired_at = case when e.inquired then now() else inquired_at end,
-                inquired_hints = case when e.inquired then e.hints else inquired_hints end,
+                inquired_hints = case when e.recorded then e.hints else inquired_hints end,
                 balance_stale = balance_stale and not e.inquired
             from unnest({arrays}) as e ({columns})
             where p.order_id = any(?) and p.order_id = e.order_id and p.turn = e.turn
@@ -72,7 +72,8 @@ final class CardQueue {
             .bigint("hints", End::hints)
             .bool("retry", end -> end.waitsFor() == CardWait.PROVIDER)
             .bigint("pause", end -> end.pause() instanceof Duration pause ? pause.toMillis() : null)
-            .bool("inquired", End::inquired);
+            .bool("inquired", end -> end.inquired() != Inquired.NO)
+            .bool("recorded", end -> end.inquired() == Inquired.RECORDED);
 
     private final JdbcClient jdbc;
     private final CardStore cards;
@@ -126,14 +127,20 @@ final class CardQueue {
      *
      * @param hints the counter before the last inquiry; if it has changed, the payment is due again at once
      * @param pause until the next turn; null for none
-     * @param inquired whether the turn ends with a snapshot
      */
     record End(
             Claim claim,
             long hints,
             CardWait waitsFor,
             @Nullable Duration pause,
-            boolean inquired) {}
+            Inquired inquired) {}
+
+    /** Whether a turn ends with a snapshot, and whether the payment has recorded all of its refunds and disputes. */
+    enum Inquired {
+        NO,
+        PARTLY_RECORDED,
+        RECORDED
+    }
 
     /** Begins turns at due payments of a leased provider account. Earlier turns at them can no longer commit. */
     Pending<List<Claim>> claim(UUID providerAccountId, UUID lease, Collection<UUID> busy, int limit, RoundTrip trip) {

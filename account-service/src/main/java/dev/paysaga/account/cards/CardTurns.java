@@ -3,6 +3,7 @@ package dev.paysaga.account.cards;
 import dev.paysaga.account.cards.CardCommits.Step;
 import dev.paysaga.account.cards.CardQueue.Claim;
 import dev.paysaga.account.cards.CardQueue.End;
+import dev.paysaga.account.cards.CardQueue.Inquired;
 import dev.paysaga.account.cards.domain.KeyState;
 import dev.paysaga.account.domain.provider.Outcome;
 import dev.paysaga.account.domain.provider.ProviderCall;
@@ -14,6 +15,7 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardReviews;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
+import dev.paysaga.account.payment.domain.UnverifiedBalances;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.account.provider.PaymentProvider;
@@ -109,7 +111,7 @@ final class CardTurns {
         /** Inquires about the page, if one is given. Returns the next call, or ends the turn. */
         Optional<Sending> prepare(@Nullable String page, @Nullable Snapshot last) {
             if (page == null) {
-                return commits.commit(claim, "ProviderCall", step -> next(step, false));
+                return commits.commit(claim, "ProviderCall", step -> next(step, Inquired.NO));
             }
             try {
                 Snapshot snapshot =
@@ -128,7 +130,11 @@ final class CardTurns {
                             locked,
                             step.held().now(),
                             properties.debitRefundDelay()));
-                    return next(step, true);
+                    return next(
+                            step,
+                            UnverifiedBalances.hasRecorded(snapshot, step.payment())
+                                    ? Inquired.RECORDED
+                                    : Inquired.PARTLY_RECORDED);
                 });
             } catch (ProviderFailure e) {
                 return failed(e);
@@ -150,16 +156,16 @@ final class CardTurns {
             }
             return commits.commit(claim, "ProviderSnapshot", step -> {
                 step.decide((payment, locked) -> CardSnapshots.mismatch(message, payment, locked));
-                return step.finish(end(hints, step, false));
+                return step.finish(end(hints, step, Inquired.NO));
             });
         }
 
-        private Optional<Sending> next(Step step, boolean inquired) {
-            if (!inquired && CardCalls.needsSnapshot(step.payment())) {
+        private Optional<Sending> next(Step step, Inquired inquired) {
+            if (inquired == Inquired.NO && CardCalls.needsSnapshot(step.payment())) {
                 return step.finish(retry()); // an event has changed it since the claim
             }
-            if (inquired && step.held().hints() != hints && CardCalls.hasRefundToSend(step.payment())) {
-                return step.finish(end(hints, step, true)); // the hint leaves it due for another inquiry
+            if (inquired != Inquired.NO && step.held().hints() != hints && CardCalls.hasRefundToSend(step.payment())) {
+                return step.finish(end(hints, step, inquired)); // the hint leaves it due for another inquiry
             }
             CallRules rules = rules(step);
             LostNumber number = LostNumber.of(
@@ -206,7 +212,7 @@ final class CardTurns {
                 long hintsNow = step.held().hints();
                 Card card = step.payment().requireCard();
                 return call instanceof ProviderCall.Start
-                        ? step.finish(end(hintsNow, step, false))
+                        ? step.finish(end(hintsNow, step, Inquired.NO))
                         : Optional.of(new Inquiry(card.pageReference(), card.snapshot(), hintsNow));
             });
         }
@@ -256,17 +262,17 @@ final class CardTurns {
         }
 
         End retry() {
-            return end(hints, CardWait.PROVIDER, properties.retryPause(claim.retries()), false);
+            return end(hints, CardWait.PROVIDER, properties.retryPause(claim.retries()), Inquired.NO);
         }
 
-        private End end(long seenHints, Step step, boolean inquired) {
+        private End end(long seenHints, Step step, Inquired inquired) {
             Duration pause = properties.pause(
                     step.payment(), claim.retries(), step.held().now());
             return end(seenHints, CardWait.of(step.payment()), pause, inquired);
         }
 
         /** The pause has up to a fifth of jitter. */
-        private End end(long seenHints, CardWait wait, @Nullable Duration pause, boolean inquired) {
+        private End end(long seenHints, CardWait wait, @Nullable Duration pause, Inquired inquired) {
             int percent = ThreadLocalRandom.current().nextInt(80, 101);
             return new End(
                     claim,

@@ -29,6 +29,12 @@ final class DecisionInquiries {
 
     private static final Duration POLL = Duration.ofMillis(20);
 
+    /** A turn that began before the last hint leaves its payment due. */
+    private static final String TURNS_ENDED = """
+            select order_id, inquired_hints = hints from card_payments
+            where order_id = any(?) and (inquired_hints = hints or due_at is null or due_at > clock_timestamp())
+            """;
+
     private final JdbcClient jdbc;
     private final CardStore cards;
     private final TransactionTemplate ownTransaction;
@@ -57,10 +63,17 @@ final class DecisionInquiries {
                 .set()
                 .forEach(cards::wake));
         long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+        var waiting = new HashSet<>(List.of(orders));
         var inquired = new HashSet<UUID>();
-        while (inquired.size() < orders.length && System.nanoTime() - deadline < 0) {
+        while (!waiting.isEmpty() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL.toNanos());
-            inquired.addAll(inquiredSinceLastHint(orders));
+            jdbc.sql(TURNS_ENDED).param(waiting.toArray(UUID[]::new)).query(row -> {
+                UUID order = row.getObject(1, UUID.class);
+                waiting.remove(order);
+                if (row.getBoolean(2)) {
+                    inquired.add(order);
+                }
+            });
         }
         return inquired;
     }
@@ -82,12 +95,5 @@ final class DecisionInquiries {
                         .query((row, number) -> row.getObject(1, UUID.class))
                         .optional()
                         .stream();
-    }
-
-    private List<UUID> inquiredSinceLastHint(UUID[] orders) {
-        return jdbc.sql("select order_id from card_payments where order_id = any(?) and inquired_hints = hints")
-                .param(orders)
-                .query((row, number) -> row.getObject(1, UUID.class))
-                .list();
     }
 }

@@ -2,6 +2,7 @@ package dev.paysaga.account.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.account.cards.CardQueue.Inquired;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
@@ -120,7 +121,7 @@ class DebtsIT extends CardTestBase {
         stripe.failAlways(Operation.INQUIRE, SandboxFault.HELD_REQUEST);
 
         assertThat(json(resolve(order, "PAY_OUT").expectStatus().isEqualTo(409)).toString())
-                .contains("resolution-refused", "is still refused. Send no money yet.");
+                .contains("resolution-refused", "is still refused. Send no money yet");
         poll(resolve(openWorkOrders(order).getFirst(), order, "WRITE_OFF"));
 
         assertThat(debts(order)).containsExactly("REFUND_OWED T-1 300");
@@ -140,8 +141,8 @@ class DebtsIT extends CardTestBase {
 
         var decision = CompletableFuture.supplyAsync(() -> resolve(order, "PAY_OUT"));
         eventually(() -> assertThat(hints(order)).isGreaterThan(hintsOfTheInquiry));
-        finishTurn(order, hintsOfTheInquiry, true);
-        finishTurn(order, hints(order), false);
+        finishTurn(order, hintsOfTheInquiry, Inquired.RECORDED);
+        finishTurn(order, hints(order), Inquired.NO);
 
         decision.join().expectStatus().isEqualTo(409);
         assertThat(transfers(order)).doesNotContain("PAY_OUT");
@@ -205,6 +206,22 @@ class DebtsIT extends CardTestBase {
     }
 
     @Test
+    void the_work_order_of_a_canceled_order_says_that_staff_canceled_its_refund() {
+        UUID order = offered();
+        stripe.pay(page(order), TestMethod.IDEAL);
+        poll(new OrderCanceled(order, merchant, "REQUESTED"));
+        awaitStatus(order, "REFUNDED");
+
+        stripe.cancelRefund(page(order));
+
+        awaitDebts(order, "REFUND_SUSPENDED T-1 1000");
+        assertThat(json(get(OPS, "/v1/work-orders/" + openWorkOrders(order).getFirst()))
+                        .at("/subject/cause")
+                        .asString(""))
+                .isEqualTo("CANCELED_BY_STAFF");
+    }
+
+    @Test
     void a_debt_survives_a_replica_of_the_last_release_that_rewrites_the_card(@Autowired ProviderUpkeep upkeep) {
         UUID order = owedWithoutCallbacks();
         workers.stop();
@@ -261,7 +278,7 @@ class DebtsIT extends CardTestBase {
     }
 
     /** Ends a worker's turn that began when the payment had this many hints. */
-    private void finishTurn(UUID order, long hints, boolean inquired) {
+    private void finishTurn(UUID order, long hints, Inquired inquired) {
         UUID turn = UUID.randomUUID();
         jdbc.sql("update card_payments set turn = ? where order_id = ?")
                 .params(turn, order)

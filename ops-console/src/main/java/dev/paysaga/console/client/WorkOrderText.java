@@ -44,6 +44,14 @@ public record WorkOrderText(
         if (!item.isOpen() && OWING.contains(kind)) {
             return closedDebt(kind, item, order, amount);
         }
+        if (kind == WorkOrderKind.REFUND_SUSPENDED && item.isCanceledRefund()) {
+            return new WorkOrderText(
+                    "The payer was charged " + amount + " for " + order
+                            + " although it was canceled. Staff canceled the refund in the provider's dashboard.",
+                    "Send nothing yet. Ask the colleague who canceled it whether the payer was repaid in another way. If so, record that with"
+                            + " “Pay it yourself”, and do not pay again. If not, refund it in the provider's dashboard, and this work order closes by itself.",
+                    null);
+        }
         return switch (kind) {
             case REFUND_SUSPENDED ->
                 WorkOrderItem.isCardRefund(item.refundNo())
@@ -264,6 +272,7 @@ public record WorkOrderText(
                         + receiver + ". ";
         String outcome = "PAY_OUT".equals(item.action())
                 ? sendNow(item, amount, receiver)
+                        + (item.isCanceledRefund() ? " Send nothing if a colleague has already repaid it." : "")
                 : "This work order was closed in another way, so send no money for it.";
         return new WorkOrderText(past + outcome, "", null);
     }

@@ -93,7 +93,8 @@ public record RefundCase(
     }
 
     private boolean isCanceled() {
-        return order.isOpenDebt() && (order.isCanceledRefund() || refunds().isDebtCanceled());
+        return (order.isOpen() && order.isCanceledRefund())
+                || (order.isOpenDebt() && refunds().isDebtCanceled());
     }
 
     /** The detail of a debt tells staff to pay its sum. Release 0.5.0 wrote that even for a refund that they canceled. */
@@ -108,8 +109,9 @@ public record RefundCase(
         if (order.isNarrowed() && order.refundNo() instanceof String refundNo) {
             return WorkOrderText.closedPart(order, number, Text.capitalized(CardRefund.name(refundNo)), amount());
         }
-        WorkOrderText text =
-                isCanceled() ? WorkOrderText.canceledRefund(order, number) : WorkOrderText.of(order, number);
+        WorkOrderText text = isDebt() && isCanceled()
+                ? WorkOrderText.canceledRefund(order, number)
+                : WorkOrderText.of(order, number);
         return problem == null
                 ? text
                 : new WorkOrderText(

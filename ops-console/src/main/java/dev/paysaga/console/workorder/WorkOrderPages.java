@@ -357,7 +357,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                         !option.needsMoneyScope() || Operator.current().mayMoveMoney())
                 .filter(option -> option.fitsSeveral(oneSum))
                 .filter(option -> offered.stream().allMatch(options -> options.contains(option)))
-                .filter(option -> !option.equals(WorkOrderActions.PAID_ELSEWHERE)
+                .filter(option -> !option.action().equals("PAY_OUT")
                         || orders.stream()
                                 .noneMatch(
                                         order -> RefundCase.of(order, services).needsCheck()))

@@ -87,6 +87,16 @@ final class WorkOrderItemTest {
         assertThat(text.recommended()).isNull();
     }
 
+    @Test
+    void the_canceled_refund_of_a_canceled_order_has_no_recommendation() {
+        WorkOrderText text = item(
+                        "REFUND_SUSPENDED", "", new Subject(AGGREGATE, "1001", "EUR", 2000L, "CANCELED_BY_STAFF"))
+                .text();
+
+        assertThat(text.what()).contains("Staff canceled the refund");
+        assertThat(text.recommended()).isNull();
+    }
+
     @ParameterizedTest
     @CsvSource({"PAY_OUT, Send nothing until", "WRITE_OFF, no longer owed"})
     void a_list_does_not_show_the_sum_of_all_debts_for_a_decision_about_one(String action, String summary) {

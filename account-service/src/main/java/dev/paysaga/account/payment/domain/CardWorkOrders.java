@@ -1,7 +1,9 @@
 package dev.paysaga.account.payment.domain;
 
+import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
+import dev.paysaga.account.payment.domain.debts.RefundStory;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
@@ -48,13 +50,25 @@ public final class CardWorkOrders {
     }
 
     static AccountWorkOrder refundSuspended(Payment payment, PaymentRefund refund) {
-        return PaymentWorkOrders.refundSuspended(
+        boolean canceled = payment.card() instanceof Card card
+                && card.snapshot() instanceof Snapshot last
+                && last.refunds().stream()
+                        .anyMatch(shown -> RefundStory.CANCELED_BY_MERCHANT.equals(shown.failureReason()));
+        AccountWorkOrder workOrder = PaymentWorkOrders.refundSuspended(
                 payment,
                 refund,
-                "Order " + payment.orderId()
-                        + " was canceled, but the provider captured its payment and did not refund it. The money is in"
+                "Order " + payment.orderId() + " was canceled, but "
+                        + (canceled
+                                ? "staff canceled its refund at the provider. Ask them why before you repay it."
+                                : "the provider captured its payment and did not refund it.")
+                        + " The money is in"
                         + " suspense. To pay the payer elsewhere, choose PAY_OUT first. After a refund in the provider's dashboard or a"
                         + " chargeback, which debit the merchant, that amount is returned to the merchant automatically.");
+        return canceled
+                ? workOrder.narrowedTo(
+                        refund.refundNo(),
+                        PaymentWorkOrders.subject(payment, refund.amount(), RefundStory.CANCELED_BY_STAFF))
+                : workOrder;
     }
 
     static AccountWorkOrder withoutMoney(Kind kind, Payment payment, String number, Subject subject, String detail) {

@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundStory;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.Amounts;
@@ -170,7 +171,7 @@ final class Debts {
                 kind,
                 payment,
                 debt.number() == 0 ? "" : String.valueOf(debt.number()),
-                PaymentWorkOrders.subject(payment, amount, canceled ? "CANCELED_BY_STAFF" : null),
+                PaymentWorkOrders.subject(payment, amount, canceled ? RefundStory.CANCELED_BY_STAFF : null),
                 "The payer of " + payment.requireCard().description() + " (" + payment.orderId() + ") paid "
                         + Amounts.format(balance.taken(), currency) + ", and got back "
                         + Amounts.format(balance.returned() - balance.chargedBack(), currency) + " as refunds and "

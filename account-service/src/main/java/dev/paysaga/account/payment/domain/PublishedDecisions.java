@@ -81,8 +81,11 @@ public record PublishedDecisions(
 
     /** Whether restoring this event gives its cause its whole effect. The balance that a refund request has changed does not plan the refund. */
     public boolean completesCause(SpecificRecord published) {
-        return !(published instanceof WorkOrderOpened
-                || published instanceof WorkOrderResolved
+        if (published instanceof WorkOrderOpened opened) {
+            // Processed again, the command could record a payment that its operator was told not to make.
+            return UnverifiedBalances.isRefusal(opened);
+        }
+        return !(published instanceof WorkOrderResolved
                 || published instanceof PaymentBalanceChanged && cause instanceof RefundRequested);
     }
 

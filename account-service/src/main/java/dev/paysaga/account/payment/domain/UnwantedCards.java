@@ -125,7 +125,7 @@ final class UnwantedCards {
                 refund,
                 change.merchantAccount(),
                 Account.suspense(change.terms().currency())));
-        change.put(CardWorkOrders.refundSuspended(change.before(), refund));
+        change.put(CardWorkOrders.refundSuspended(change.payment(), refund));
     }
 
     /** Moves an amount out of suspense: out of the ledger by PAY_OUT, and otherwise to the merchant. */

@@ -205,7 +205,7 @@ final class CardStory {
         return new CallRules(now, restoredAt, Duration.ofHours(23), Duration.ofHours(24));
     }
 
-    private static Snapshot snapshot(String[] words) {
+    static Snapshot snapshot(String[] words) {
         var refunds = new ArrayList<Snapshot.Refund>();
         var lines = new ArrayList<Snapshot.BalanceTransaction>();
         for (int i = 2; i < words.length; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
+import dev.paysaga.events.ResolveWorkOrder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +22,14 @@ class UnverifiedBalancesTest {
             owed                                                | REFUND_OWED       | PAY_OUT   | false    | Try again
             owed                                                | REFUND_OWED       | WRITE_OFF | false    | Try again
             owed, resolve PAY_OUT                               | REFUND_OWED       | PAY_OUT   | false    |
-            owed, unreadable                                    | REFUND_OWED       | PAY_OUT   | false    | mismatch first
-            owed, CAPTURED 999 out:300:SUCCEEDED                | REFUND_OWED       | PAY_OUT   | true     | mismatch first
-            owed, unreadable                                    | PROVIDER_MISMATCH | WRITE_OFF | false    |
+            owed, unreadable                                    | REFUND_OWED       | PAY_OUT   | false    | does not fit
+            owed, unreadable                                    | REFUND_OWED       | WRITE_OFF | false    |
+            owed, CAPTURED 999                                  | REFUND_OWED       | PAY_OUT   | true     |
             unrefundable                                        | REFUND_SUSPENDED  | PAY_OUT   | true     |
             unrefundable                                        | REFUND_SUSPENDED  | PAY_OUT   | false    | Try again
             unrefundable                                        | REFUND_SUSPENDED  | RETURN    | false    | Try again
+            unrefundable, unreadable                            | REFUND_SUSPENDED  | RETURN    | false    |
             paid, CAPTURED 1000 -1000                           | CHARGED_BACK      | WRITE_OFF | false    |
-            held, cancel, CAPTURED 1000, refused, unreadable, resolve RETURN, CAPTURED 999 | REFUND_SUSPENDED | PAY_OUT | false |
             """)
     void a_decision_that_relies_on_the_balance_needs_the_providers_current_state(
             String steps, Kind kind, String action, boolean verified, @Nullable String expected) {
@@ -38,12 +39,9 @@ class UnverifiedBalancesTest {
                 .findFirst()
                 .orElseThrow();
 
-        Optional<Decision> refusal = UnverifiedBalances.refusal(
-                PaymentExamples.resolve(workOrder, action, null, null),
-                workOrder,
-                story.payment,
-                story.accounts,
-                verified);
+        ResolveWorkOrder command = PaymentExamples.resolve(workOrder, action, null, null);
+        Optional<Decision> refusal =
+                UnverifiedBalances.refusal(command, workOrder, story.payment, story.accounts, verified);
 
         assertThat(refusal.isPresent()).isEqualTo(expected != null);
         refusal.ifPresent(decision -> {
@@ -54,10 +52,28 @@ class UnverifiedBalancesTest {
                     .contains(expected)
                     .endsWith(workOrder.detail());
 
-            story.restore(decision.events(), List.of());
+            assertThat(story.restore(command, decision.events(), List.of(command)))
+                    .as("not processed again after a recovery")
+                    .containsExactly(command);
             assertThat(story.payment.card())
                     .as("after a recovery")
                     .isEqualTo(decision.payment().card());
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CAPTURED 1000 out:300:SUCCEEDED | true
+            CAPTURED 1000 -300              | true
+            CAPTURED 999                    | true
+            CAPTURED 999 out:300:FAILED     | true
+            CAPTURED 999 out:300:PENDING    | false
+            CLOSED 0 -300                   | false
+            """)
+    void a_mismatch_verifies_the_balance_only_if_it_hides_no_returned_money(String shown, boolean recorded) {
+        CardStory story = new CardStory().play(OWED).play(shown);
+
+        assertThat(UnverifiedBalances.hasRecorded(CardStory.snapshot(shown.split(" ", -1)), story.payment))
+                .isEqualTo(recorded);
     }
 }

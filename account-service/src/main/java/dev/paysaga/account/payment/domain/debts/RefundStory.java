@@ -11,7 +11,10 @@ public record RefundStory(RefundDebts debts, String currency) {
     private static final int MOST_LISTED = 20;
 
     /** The failure reason of a canceled refund (docs.stripe.com/api/refunds/cancel). */
-    private static final String CANCELED_BY_MERCHANT = "merchant_request";
+    public static final String CANCELED_BY_MERCHANT = "merchant_request";
+
+    /** The cause of a work order about such a refund. */
+    public static final String CANCELED_BY_STAFF = "CANCELED_BY_STAFF";
 
     /** Whether staff have canceled, at the provider, a refund for something that is owed. It may have been a duplicate. */
     public boolean wasCanceledByStaff() {
