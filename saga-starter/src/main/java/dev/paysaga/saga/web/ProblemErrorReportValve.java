@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ErrorReportValve;
+import org.apache.coyote.AbstractProtocol;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 
@@ -19,17 +21,34 @@ public final class ProblemErrorReportValve extends ErrorReportValve {
         if (status < 400 || response.getContentWritten() > 0 || !response.setErrorReported()) {
             return;
         }
-        HttpStatus known = HttpStatus.resolve(status);
-        String title = known == null ? "Error" : known.getReasonPhrase();
+        if (status == HttpStatus.BAD_REQUEST.value() && isShuttingDown(request)) {
+            response.setStatus(HttpStatus.SERVICE_UNAVAILABLE.value());
+            response.setHeader(HttpHeaders.RETRY_AFTER, "1");
+            send("unavailable", "This replica is shutting down. Send the request again.", response);
+        } else {
+            send(
+                    title(status).toLowerCase(Locale.ROOT).replace(' ', '-'),
+                    Optional.ofNullable(request.getRequestURI())
+                            .flatMap(PathErrors::refused)
+                            .orElse("The request is not valid HTTP."),
+                    response);
+        }
+    }
+
+    /** A paused Tomcat skips the headers of the request in hand, and then refuses it for its missing Host. Clients do not retry that 400. */
+    private static boolean isShuttingDown(Request request) {
+        return request.getConnector().getProtocolHandler() instanceof AbstractProtocol<?> protocol
+                && protocol.isPaused();
+    }
+
+    private static String title(int status) {
+        return HttpStatus.resolve(status) instanceof HttpStatus known ? known.getReasonPhrase() : "Error";
+    }
+
+    private void send(String type, String detail, Response response) {
+        int status = response.getStatus();
         byte[] body = """
-                {"type":"%s%s","title":"%s","status":%d,"detail":"%s"}""".formatted(
-                        Problem.TYPE_PREFIX,
-                        title.toLowerCase(Locale.ROOT).replace(' ', '-'),
-                        title,
-                        status,
-                        Optional.ofNullable(request.getRequestURI())
-                                .flatMap(PathErrors::refused)
-                                .orElse("The request is not valid HTTP."))
+                {"type":"%s%s","title":"%s","status":%d,"detail":"%s"}""".formatted(Problem.TYPE_PREFIX, type, title(status), status, detail)
                 .getBytes(StandardCharsets.UTF_8);
         try {
             response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
