@@ -260,13 +260,18 @@ public final class ServiceClient implements AutoCloseable {
         };
     }
 
+    /** A refused resolution has its reason in the first line. The work order's detail follows, whose advice would mislead. */
+    private static String reasonOnly(String detail) {
+        return detail.replaceFirst("^.* is still refused\\. (.+)\n(?s:.*)", "$1");
+    }
+
     /** The detail of a problem (RFC 9457). */
     private String problem(int status, String body) {
         try {
             JsonNode problem = json.readTree(body);
             return problem.path("type").asString("").endsWith(":approval-required")
                     ? Reply.APPROVAL_REQUIRED
-                    : problem.path("detail").asString("HTTP status " + status);
+                    : reasonOnly(problem.path("detail").asString("HTTP status " + status));
         } catch (JacksonException e) {
             return "HTTP status " + status;
         }

@@ -273,7 +273,7 @@ public record WorkOrderText(
         String outcome = "PAY_OUT".equals(item.action())
                 ? sendNow(item, amount, receiver)
                         + (item.isCanceledRefund() ? " Send nothing if a colleague has already repaid it." : "")
-                : "This work order was closed in another way, so send no money for it.";
+                : "This work order was replaced or closed in another way, so send no money for it.";
         return new WorkOrderText(past + outcome, "", null);
     }
 
@@ -283,7 +283,7 @@ public record WorkOrderText(
     }
 
     private static String payElsewhere(String amount) {
-        return "First choose “Pay it yourself”, which stops any other refund of this money. Wait until this page tells you to send "
+        return "First choose “Pay it yourself”, which stops retries through Paysaga. Wait until this page tells you to send "
                 + amount + " to the payer, by bank transfer or in another way. Send nothing while it awaits approval.";
     }
 

@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -41,9 +39,6 @@ public record RefundCase(
             WorkOrderKind.REFUND_UNCLEAR,
             WorkOrderKind.REPAID_TWICE,
             WorkOrderKind.CHARGED_BACK);
-
-    /** A refusal has its reason in the first line. The work order's detail follows, whose advice would mislead here. */
-    private static final Pattern REASON = Pattern.compile(" is still refused\\. (.+)\n");
 
     static RefundCase of(WorkOrderItem order, ServiceClient services) {
         if (!KINDS.contains(WorkOrderKind.of(order.kind()))) {
@@ -199,10 +194,6 @@ public record RefundCase(
 
     /** Why account-service refused a decision, in words for staff; null to show its own text. */
     public @Nullable String refusal(@Nullable RecordedAction action) {
-        Matcher reason = REASON.matcher(action == null ? "" : Objects.toString(action.problem(), ""));
-        if (reason.find()) {
-            return reason.group(1);
-        }
         if (!choosesRefund() || action == null || !(action.status() instanceof Integer status)) {
             return null;
         }

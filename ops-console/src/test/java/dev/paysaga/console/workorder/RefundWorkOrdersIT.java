@@ -202,7 +202,8 @@ class RefundWorkOrdersIT extends LedgerServer {
         LEDGER.refusals.add(409);
 
         assertThat(submit(page, "value=\"WRITE_OFF\"", Map.of()))
-                .contains("Nothing was changed.</strong> Send no money yet.</p>");
+                .contains("Nothing was changed.</strong> Send no money yet.</p>")
+                .doesNotContain("Refund it again.");
     }
 
     @Test
