@@ -15,7 +15,6 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardReviews;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
-import dev.paysaga.account.payment.domain.UnverifiedBalances;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.payment.domain.policy.PageRefusals;
 import dev.paysaga.account.provider.PaymentProvider;
@@ -132,7 +131,7 @@ final class CardTurns {
                             properties.debitRefundDelay()));
                     return next(
                             step,
-                            UnverifiedBalances.hasRecorded(snapshot, step.payment())
+                            CardSnapshots.hasRecorded(snapshot, step.payment())
                                     ? Inquired.RECORDED
                                     : Inquired.PARTLY_RECORDED);
                 });

@@ -6,7 +6,6 @@ import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.Reactions;
-import dev.paysaga.account.payment.domain.UnverifiedBalances;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.payment.domain.policy.CardContext;
@@ -192,7 +191,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         boolean closed = payment.card() instanceof Card card
                 && card.providerAccountId() instanceof UUID account
                 && cards.isClosed(account);
-        return UnverifiedBalances.refusal(
+        return WorkOrderReactions.refuseUnverified(
                 command, workOrder, payment, locked.accounts(payment), closed || locked.wasInquired(payment.orderId()));
     }
 

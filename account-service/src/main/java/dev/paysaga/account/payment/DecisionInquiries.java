@@ -1,6 +1,5 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.payment.domain.UnverifiedBalances;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.ResolveWorkOrder;
@@ -19,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Has a card payment inquired about before an operator's decision relies on its balance. A refund in the dashboard then counts even if its
- * callback is late. {@link UnverifiedBalances} refuses the decision if no inquiry succeeds.
+ * callback is late. {@link WorkOrderReactions} refuses the decision if no inquiry succeeds.
  */
 @Component
 final class DecisionInquiries {

@@ -7,9 +7,11 @@ import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.Payment.Status;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +78,21 @@ public final class CardSnapshots {
     /** The provider's response cannot be understood. No money moves until one fits. */
     public static Decision mismatch(String what, Payment payment, PaymentAccounts accounts) {
         return mismatch(what, null, new CardChange(payment, accounts));
+    }
+
+    /** Whether the payment knows of all money that this snapshot shows as returned. A mismatch keeps dashboard refunds out. */
+    public static boolean hasRecorded(Snapshot shown, Payment payment) {
+        Snapshot recorded = payment.requireCard().snapshot();
+        return (recorded == null ? List.<String>of() : returns(recorded)).containsAll(returns(shown));
+    }
+
+    private static List<String> returns(Snapshot snapshot) {
+        return Stream.concat(
+                        snapshot.refunds().stream()
+                                .filter(refund -> refund.status() != Snapshot.RefundStatus.FAILED)
+                                .map(Snapshot.Refund::id),
+                        snapshot.disputes().stream().map(Snapshot.Dispute::id))
+                .toList();
     }
 
     private static void applyFittingPart(Snapshot shown, CardChange change) {

@@ -83,7 +83,7 @@ public record PublishedDecisions(
     public boolean completesCause(SpecificRecord published) {
         if (published instanceof WorkOrderOpened opened) {
             // Processed again, the command could record a payment that its operator was told not to make.
-            return UnverifiedBalances.isRefusal(opened);
+            return WorkOrderReactions.isRefusedAsUnverified(opened);
         }
         return !(published instanceof WorkOrderResolved
                 || published instanceof PaymentBalanceChanged && cause instanceof RefundRequested);

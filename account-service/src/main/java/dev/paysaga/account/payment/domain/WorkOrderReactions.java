@@ -13,8 +13,10 @@ import dev.paysaga.account.suspense.domain.ResolutionAction;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,14 @@ import org.jspecify.annotations.Nullable;
  * action, amount or refund is impossible: the command is parked, so that the operator sees it.
  */
 public final class WorkOrderReactions {
+
+    private static final String REFUSED = "Send no money yet: the payer may already have been repaid. ";
+
+    private static final String NO_RESPONSE = REFUSED
+            + "The provider did not confirm this payment's refunds. Try again in a minute. If this continues, check the merchant's provider account.";
+
+    private static final String MISMATCH = REFUSED
+            + "The provider's report about this payment does not fit its record. Check its refunds and disputes in the provider's dashboard.";
 
     /**
      * Resolves a work order about a payment.
@@ -65,6 +75,37 @@ public final class WorkOrderReactions {
             case REFUND_OWED -> true;
             default -> false;
         };
+    }
+
+    /**
+     * Refuses a decision that relies on a card payment's balance, if that balance may lack a dashboard refund or a dispute.
+     *
+     * @param verified whether the payment has recorded an inquiry that began after the command, or its provider account is declared closed
+     * @return the work order, still open and with the reason; empty if the command can be carried out
+     */
+    public static Optional<Decision> refuseUnverified(
+            ResolveWorkOrder command,
+            AccountWorkOrder workOrder,
+            Payment payment,
+            PaymentAccounts accounts,
+            boolean verified) {
+        boolean reliesOnProvider = workOrder.isOpen()
+                && payment.card() != null
+                && CardCalls.needsSnapshot(payment)
+                && needsInquiry(command.getAction(), workOrder.kind());
+        if (verified || !reliesOnProvider) {
+            return Optional.empty();
+        }
+        boolean mismatch = payment.requireCard().has(Card.Fact.MISMATCH);
+        if (mismatch && !isPayOut(command)) {
+            return Optional.empty(); // the only way to close a debt that a dashboard refund has made good
+        }
+        return Optional.of(
+                Decision.of(payment, accounts).opening(workOrder.withLastAttempt(mismatch ? MISMATCH : NO_RESPONSE)));
+    }
+
+    static boolean isRefusedAsUnverified(WorkOrderOpened event) {
+        return event.getDetail().startsWith(REFUSED);
     }
 
     /** A recovery calls this directly: a published decision stands, whatever the balance is now. */

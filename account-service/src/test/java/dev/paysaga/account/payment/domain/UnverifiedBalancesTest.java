@@ -41,7 +41,7 @@ class UnverifiedBalancesTest {
 
         ResolveWorkOrder command = PaymentExamples.resolve(workOrder, action, null, null);
         Optional<Decision> refusal =
-                UnverifiedBalances.refusal(command, workOrder, story.payment, story.accounts, verified);
+                WorkOrderReactions.refuseUnverified(command, workOrder, story.payment, story.accounts, verified);
 
         assertThat(refusal.isPresent()).isEqualTo(expected != null);
         refusal.ifPresent(decision -> {
@@ -73,7 +73,7 @@ class UnverifiedBalancesTest {
     void a_mismatch_verifies_the_balance_only_if_it_hides_no_returned_money(String shown, boolean recorded) {
         CardStory story = new CardStory().play(OWED).play(shown);
 
-        assertThat(UnverifiedBalances.hasRecorded(CardStory.snapshot(shown.split(" ", -1)), story.payment))
+        assertThat(CardSnapshots.hasRecorded(CardStory.snapshot(shown.split(" ", -1)), story.payment))
                 .isEqualTo(recorded);
     }
 }
