@@ -7,6 +7,8 @@
 ARG JRE=eclipse-temurin:25-jre
 ARG MAVEN=maven:3-eclipse-temurin-25
 ARG POSTGRES=postgres:17
+# "none" builds faster, and the service then starts more slowly.
+ARG CLASS_ARCHIVE=trained
 
 # All of them at once: this stage is the same for each of them, so it is built once.
 FROM ${MAVEN} AS build
@@ -27,6 +29,8 @@ RUN if [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ]; then \
         java -Djarmode=tools -jar $(ls ${SERVICE}-service/target/*-boot.jar ops-${SERVICE}/target/*-boot.jar 2> /dev/null) \
             extract --layers --destination /layers --application-filename application.jar; \
     fi
+# A class archive fits only jars with the times of its training, and the build cache ignores those.
+RUN find /layers -type f -exec touch --date 1980-02-01T00:00Z {} +
 
 FROM build AS cli-jars
 RUN mkdir /cli && cp -r local-stack/target/lib /cli/ && cp local-stack/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
@@ -50,6 +54,24 @@ ENTRYPOINT ["java", "-XX:MaxRAMPercentage=60", "-XX:+UseSerialGC", "-XX:TieredSt
     "--enable-native-access=ALL-UNNAMED", "-Dpaysaga.home=/opt/paysaga", "-Dpaysaga.state=/state", "-jar", "/opt/paysaga/paysaga.jar"]
 CMD ["--help"]
 
+# The lock makes the services train one after the other, because a server builds while it runs.
+FROM ${POSTGRES} AS archive-trained
+ARG SERVICE
+COPY --from=jre /opt/java/openjdk /opt/java/openjdk
+ENV PATH=/opt/java/openjdk/bin:$PATH
+WORKDIR /app
+COPY --from=layers /layers/dependencies/ /layers/snapshot-dependencies/ /layers/application/ ./
+COPY --chmod=755 deploy/image/train /usr/local/bin/
+RUN install -d -o postgres archive
+USER postgres
+RUN --network=none --mount=type=cache,id=paysaga-training,target=/lock,sharing=locked \
+    [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ] || train || echo "Training failed, so $SERVICE starts without a class archive."
+
+FROM jre AS archive-none
+WORKDIR /app/archive
+
+FROM archive-${CLASS_ARCHIVE} AS archive
+
 FROM jre
 ARG SERVICE
 LABEL org.opencontainers.image.title="paysaga ${SERVICE}"
@@ -57,6 +79,8 @@ WORKDIR /app
 COPY --from=layers /layers/dependencies/ ./
 COPY --from=layers /layers/snapshot-dependencies/ ./
 COPY --from=layers /layers/application/ ./
+COPY --from=archive --chown=0:0 /app/archive archive
+COPY --chmod=755 deploy/image/start ./
 
 # No home, no shell, no name: a number is enough, and Kubernetes can see that it is not root's.
 USER 10001:10001
@@ -69,7 +93,6 @@ EXPOSE 8080 9080
 HEALTHCHECK --interval=15s --start-period=240s --timeout=10s --retries=3 CMD ["bash", "-c", \
     "exec 3<>/dev/tcp/127.0.0.1/$MANAGEMENT_SERVER_PORT; printf 'GET /actuator/health/readiness HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3; read -r -t 8 _ status _ <&3; [ \"$status\" = 200 ]"]
 
-# SIGTERM reaches the JVM itself; Spring finishes requests and batches within 20 s. Further options: JDK_JAVA_OPTIONS.
-# MetaspaceSize: by default, the classes that are loaded at the start cause full garbage collections.
+# SIGTERM reaches the JVM itself; Spring finishes requests and batches within 20 s.
 STOPSIGNAL SIGTERM
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=60", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m", "-XX:+ExitOnOutOfMemoryError", "-jar", "application.jar"]
+ENTRYPOINT ["/app/start"]

@@ -92,6 +92,9 @@ x-service-environment: &service-environment
 # Networks that may get webhooks besides the public ones. The shop's container has a private address, which the engine chooses.
 x-webhook-networks: &webhook-networks ${PAYSAGA_WEBHOOKS_ALLOW-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}
 
+# With "trained", the build takes minutes longer, and the services then start faster.
+x-class-archive: &class-archive ${PAYSAGA_CLASS_ARCHIVE:-none}
+
 # For programs that are ready once they listen.
 x-listens: &listens
   test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8080"]
@@ -273,7 +276,7 @@ services:
   sandbox:
     <<: *service
     image: paysaga/sandbox:0.6.0
-    build: { context: ., args: { SERVICE: sandbox } }
+    build: { context: ., args: { SERVICE: sandbox, CLASS_ARCHIVE: *class-archive } }
     # The URL is that of its pay pages in this machine's browser.
     command: ["0.0.0.0", "8080", "http://127.0.0.1:${PAYSAGA_SANDBOX_PORT:-8087}", "/data/journal"]
     networks: [provider]
@@ -288,7 +291,7 @@ services:
   order:
     <<: *service
     image: paysaga/order:0.6.0
-    build: { context: ., args: { SERVICE: order } }
+    build: { context: ., args: { SERVICE: order, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, order-data, merchant]
     ports:
       - "127.0.0.1:${PAYSAGA_ORDER_PORT:-8081}:8080"
@@ -312,7 +315,7 @@ services:
   inventory:
     <<: *service
     image: paysaga/inventory:0.6.0
-    build: { context: ., args: { SERVICE: inventory } }
+    build: { context: ., args: { SERVICE: inventory, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, inventory-data]
     ports:
       - "127.0.0.1:${PAYSAGA_INVENTORY_PORT:-8082}:8080"
@@ -332,7 +335,7 @@ services:
   account:
     <<: *service
     image: paysaga/account:0.6.0
-    build: { context: ., args: { SERVICE: account } }
+    build: { context: ., args: { SERVICE: account, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, account-data, provider]
     ports:
       - "127.0.0.1:${PAYSAGA_ACCOUNT_PORT:-8083}:8080"
@@ -356,7 +359,7 @@ services:
   notification:
     <<: *service
     image: paysaga/notification:0.6.0
-    build: { context: ., args: { SERVICE: notification } }
+    build: { context: ., args: { SERVICE: notification, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, notification-data, merchant]
     ports:
       - "127.0.0.1:${PAYSAGA_NOTIFICATION_PORT:-8084}:8080"
@@ -379,7 +382,7 @@ services:
   console:
     <<: *service
     image: paysaga/console:0.6.0
-    build: { context: ., args: { SERVICE: console } }
+    build: { context: ., args: { SERVICE: console, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, console-data]
     ports:
       - "127.0.0.1:${PAYSAGA_CONSOLE_PORT:-8080}:8080"
@@ -413,7 +416,7 @@ services:
   shop:
     <<: *service
     image: paysaga/shop:0.6.0
-    build: { context: ., args: { SERVICE: shop } }
+    build: { context: ., args: { SERVICE: shop, CLASS_ARCHIVE: *class-archive } }
     networks: [merchant, provider]
     ports: ["127.0.0.1:${PAYSAGA_SHOP_PORT:-8088}:8080"]
     environment:

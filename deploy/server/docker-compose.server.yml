@@ -27,6 +27,7 @@ x-service: &service
   <<: *logged
   # Only install, upgrade and restore build images. Their names differ from the demo's, so its builds do not replace them.
   pull_policy: never
+  build: { args: { CLASS_ARCHIVE: "${PAYSAGA_CLASS_ARCHIVE:-trained}" } }
   env_file: [{ path: "${PAYSAGA_STATE:?}/server.env", required: false }]
 
 x-service-environment: &service-environment
