@@ -91,7 +91,10 @@ public final class CardSnapshots {
                         snapshot.refunds().stream()
                                 .filter(refund -> refund.status() != Snapshot.RefundStatus.FAILED)
                                 .map(Snapshot.Refund::id),
-                        snapshot.disputes().stream().map(Snapshot.Dispute::id))
+                        snapshot.disputes().stream()
+                                .flatMap(dispute -> Stream.concat(
+                                        Stream.of(dispute.id()),
+                                        dispute.transactions().stream().map(Snapshot.BalanceTransaction::id))))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.paysaga.events.ResolveWorkOrder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -75,5 +76,14 @@ class UnverifiedBalancesTest {
 
         assertThat(CardSnapshots.hasRecorded(CardStory.snapshot(shown.split(" ", -1)), story.payment))
                 .isEqualTo(recorded);
+    }
+
+    @Test
+    void a_further_withdrawal_of_a_known_dispute_must_be_recorded_too() {
+        String shown = "CLOSED 0 -100 -200";
+        CardStory story = new CardStory().play(OWED).play("CAPTURED 1000 -100").play(shown);
+
+        assertThat(CardSnapshots.hasRecorded(CardStory.snapshot(shown.split(" ", -1)), story.payment))
+                .isFalse();
     }
 }
