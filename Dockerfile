@@ -64,7 +64,7 @@ COPY --from=layers /layers/dependencies/ /layers/snapshot-dependencies/ /layers/
 COPY --chmod=755 deploy/image/train /usr/local/bin/
 RUN install -d -o postgres archive
 USER postgres
-RUN --network=none --mount=type=cache,id=paysaga-training,target=/lock,sharing=locked \
+RUN --network=none --mount=from=cli-jars,source=/cli,target=/cli --mount=type=cache,id=paysaga-training,target=/lock,sharing=locked \
     [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ] || train || echo "Training failed, so $SERVICE starts without a class archive."
 
 FROM jre AS archive-none

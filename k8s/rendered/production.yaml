@@ -59,6 +59,7 @@ apiVersion: v1
 data:
   ACCOUNT_CARDS_LIVE: "false"
   ACCOUNT_STRIPE_API_BASE: ""
+  JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -XX:+UseTransparentHugePages
   SAGA_OPS_APPROVALLIMITS_EUR: "1000.00"
   SAGA_OPS_MONEYSCOPE: ops:money
   SAGA_REPLICATION_FACTOR: "3"
@@ -73,7 +74,7 @@ data:
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWK_SET_URI: https://login.example.com/.well-known/jwks.json
 kind: ConfigMap
 metadata:
-  name: paysaga-chm86t47bm
+  name: paysaga-f7t855bck2
   namespace: paysaga
 ---
 apiVersion: v1
@@ -326,7 +327,7 @@ spec:
           value: /run/secrets/paysaga/provider-keys
         envFrom:
         - configMapRef:
-            name: paysaga-chm86t47bm
+            name: paysaga-f7t855bck2
         image: paysaga/account:0.6.0
         lifecycle:
           preStop:
@@ -484,7 +485,7 @@ spec:
           value: http://notification-replicas:9080/
         envFrom:
         - configMapRef:
-            name: paysaga-chm86t47bm
+            name: paysaga-f7t855bck2
         image: paysaga/console:0.6.0
         lifecycle:
           preStop:
@@ -644,7 +645,7 @@ spec:
           value: http://order-service
         envFrom:
         - configMapRef:
-            name: paysaga-chm86t47bm
+            name: paysaga-f7t855bck2
         image: paysaga/inventory:0.6.0
         lifecycle:
           preStop:
@@ -799,7 +800,7 @@ spec:
           value: /run/secrets/paysaga/webhook-keys
         envFrom:
         - configMapRef:
-            name: paysaga-chm86t47bm
+            name: paysaga-f7t855bck2
         image: paysaga/notification:0.6.0
         lifecycle:
           preStop:
@@ -963,7 +964,7 @@ spec:
           value: http://notification-service
         envFrom:
         - configMapRef:
-            name: paysaga-chm86t47bm
+            name: paysaga-f7t855bck2
         image: paysaga/order:0.6.0
         lifecycle:
           preStop:

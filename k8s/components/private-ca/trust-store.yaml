@@ -26,8 +26,9 @@ spec:
         - name: service
           env:
             # The store holds no secret. "changeit" is the JDK's password for it.
+            # This replaces the variable of the production overlay, and so repeats its options.
             - name: JAVA_TOOL_OPTIONS
-              value: -Djavax.net.ssl.trustStore=/etc/ssl/trust-store/cacerts -Djavax.net.ssl.trustStorePassword=changeit
+              value: -XX:InitialRAMPercentage=30 -XX:+UseTransparentHugePages -Djavax.net.ssl.trustStore=/etc/ssl/trust-store/cacerts -Djavax.net.ssl.trustStorePassword=changeit
           volumeMounts:
             - { name: trust-store, mountPath: /etc/ssl/trust-store, readOnly: true }
       volumes:

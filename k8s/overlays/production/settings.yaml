@@ -16,6 +16,8 @@ data:
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWK_SET_URI: https://login.example.com/.well-known/jwks.json
   # Tokens that the issuer made for other APIs are refused.
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES: paysaga
+  # The images use the optimizing compiler. Put your own JVM options in JDK_JAVA_OPTIONS, which overrides these.
+  JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -XX:+UseTransparentHugePages
   # The gateway terminates TLS and sets X-Forwarded-Proto.
   SERVER_FORWARD_HEADERS_STRATEGY: native
   # Operators need this scope, besides ops, for every action that can move money.

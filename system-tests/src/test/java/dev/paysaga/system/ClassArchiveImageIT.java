@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,24 @@ final class ClassArchiveImageIT {
     @AfterAll
     static void remove() {
         SERVICES.forEach(service -> SHELL.program("docker", "image", "rm", IMAGE + service));
+    }
+
+    /** The JVM never recompiles a method of level 1, and takes that level from a training that had only the first compiler. */
+    @Test
+    void the_training_keeps_no_method_from_the_optimizing_compiler() {
+        String output = SHELL.program(
+                        "docker",
+                        "run",
+                        "--rm",
+                        "--network=none",
+                        "--env=JDK_JAVA_OPTIONS=-XX:+PrintCompilation",
+                        IMAGE + "order",
+                        "--spring.config.location=absent.yml")
+                .output();
+
+        assertThat(output.lines().filter(line -> line.contains(" java.util.HashMap::putVal ")))
+                .isNotEmpty()
+                .noneMatch(line -> line.matches(".* 1 +java.*"));
     }
 
     @ParameterizedTest
