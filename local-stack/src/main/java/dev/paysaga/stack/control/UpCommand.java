@@ -46,6 +46,12 @@ public final class UpCommand extends PaysagaCommand {
                     "Connect the services through the installed PgBouncer, in transaction mode. Kept like --standbys.")
     private @Nullable Boolean pooler;
 
+    @Option(
+            names = "--tuned",
+            description =
+                    "Use a server's optimizing compiler until the next down. Restarts the stack, which is then faster after minutes of load.")
+    private boolean tuned;
+
     @Override
     public Integer call() {
         replicas.forEach((service, count) -> {
@@ -69,6 +75,9 @@ public final class UpCommand extends PaysagaCommand {
         }
         if (standbys != null) {
             stack.useStandbys(standbys);
+        }
+        if (tuned) {
+            stack.tune();
         }
         if (noShop) {
             stack.stop(Stack.SHOP);

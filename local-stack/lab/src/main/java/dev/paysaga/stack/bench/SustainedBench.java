@@ -26,6 +26,7 @@ final class SustainedBench {
 
     private static final int CLIENTS = 64;
     private static final int LIGHT_RATE = 10;
+    private static final Duration LIGHT_ROUND = Duration.ofSeconds(30);
     private static final int SAMPLES = 60;
     private static final Duration DRAINED = Duration.ofMinutes(3);
 
@@ -37,6 +38,25 @@ final class SustainedBench {
         this.system = system;
         this.target = target;
         this.out = out;
+    }
+
+    /** The optimizing compiler gains too little per round for {@link WarmUp} to notice. */
+    void keepBusy(Duration duration, int burst) {
+        long begin = System.nanoTime();
+        for (Duration passed = Duration.ZERO; passed.compareTo(duration) < 0; ) {
+            try (var arrivals = new Arrivals(target.bootstrapServers())) {
+                Shop shop = Shop.open(target);
+                // Code that runs once per batch gets hot only with small batches.
+                var light = new Load(shop);
+                light.atRate(LIGHT_RATE, LIGHT_ROUND);
+                paid(light, arrivals);
+                var load = new Load(shop);
+                load.atFullSpeed(burst, CLIENTS);
+                double speed = paid(load, arrivals).completedPerSecond();
+                passed = Duration.ofNanos(System.nanoTime() - begin);
+                out.accept(String.format(Locale.ROOT, "warm-up: %.0f orders/s after %d s", speed, passed.toSeconds()));
+            }
+        }
     }
 
     /**

@@ -55,6 +55,7 @@ public final class KafkaProcess implements StackProcess {
         Path program = layout.commandLine();
         return new JavaCommand(layout, name(), 288)
                 .withClassesOf(new BuildFolder(layout, name(), program), archiving)
+                .add(new Tuning(layout).options())
                 .add("-Djava.util.logging.config.file=" + logging())
                 .add("-cp", program.toString(), "dev.paysaga.stack.broker.BrokerMain", settings.toString())
                 .in(layout.state(), Map.of());

@@ -14,6 +14,7 @@ public final class ServiceJvm {
     /** @param jar contains the main class */
     public static List<String> command(Layout layout, String service, Path jar, String mainClass) {
         return new JavaCommand(layout, mainClass.substring(mainClass.lastIndexOf('.') + 1), 176)
+                .add(new Tuning(layout).options())
                 .add(JavaCommand.extraOptions())
                 .add("-cp", new ServiceProgram(layout, service).jar() + File.pathSeparator + jar, mainClass)
                 .in(layout.state(), Map.of())

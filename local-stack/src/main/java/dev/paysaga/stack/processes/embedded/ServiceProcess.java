@@ -80,6 +80,7 @@ final class ServiceProcess implements StackProcess {
         Path application = program.jar();
         var command = new JavaCommand(layout, name, 176)
                 .withClassesOf(program.build(), archiving)
+                .add(new Tuning(layout).options())
                 .add(JavaCommand.extraOptions())
                 .add("-jar", application.toString());
         if (isConsole()) {

@@ -120,6 +120,17 @@ public final class Stack implements PaymentSystem, Standbys {
         });
     }
 
+    /** Uses the optimizing compiler until the stack stops. A stack that runs without it is stopped first. */
+    public void tune() {
+        var tuning = new Tuning(layout);
+        locked(() -> {
+            if (!tuning.isEnabled()) {
+                stopAll();
+                tuning.enable();
+            }
+        });
+    }
+
     /** Gives orders more time during an outage, from the next start of order-service until the stack stops. */
     public void useDemoDeadlines() {
         new DemoDeadlines(layout).enable();
@@ -395,6 +406,7 @@ public final class Stack implements PaymentSystem, Standbys {
 
     private void stopAll() {
         new DemoDeadlines(layout).disable();
+        new Tuning(layout).disable();
         List<String> names = RunningProcess.names(layout);
         if (names.stream().map(name -> RunningProcess.find(layout, name)).anyMatch(Stack::isArchiving)) {
             out.println("Stopping. This first time it takes longer, so that later starts are faster ...");
