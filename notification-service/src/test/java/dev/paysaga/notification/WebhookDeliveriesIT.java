@@ -15,6 +15,7 @@ import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.notification.client.Receiver;
 import dev.paysaga.notification.client.Receiver.Request;
+import dev.paysaga.notification.store.DeliveryStore;
 import dev.paysaga.notification.store.SenderStore;
 import dev.paysaga.notification.store.SenderStore.LeasedEndpoint;
 import dev.paysaga.saga.EventIds;
@@ -95,6 +96,9 @@ class WebhookDeliveriesIT {
 
     @Autowired
     private SenderStore sender;
+
+    @Autowired
+    private DeliveryStore deliveryStore;
 
     @Autowired
     private TransactionTemplate transaction;
@@ -405,6 +409,8 @@ class WebhookDeliveriesIT {
             reviewEndpoints();
             reviewEndpoints();
             assertThat(workOrders()).containsExactly("OPEN");
+            purgeAfterAMonth();
+            assertThat(workOrders()).as("after a month").containsExactly("OPEN");
 
             status.set(200);
             String operator = TestTokens.operatorToken("ops");
@@ -430,6 +436,8 @@ class WebhookDeliveriesIT {
             await().atMost(DEADLINE).untilAsserted(() -> assertThat(statuses()).containsOnly("DELIVERED"));
             reviewEndpoints();
             assertThat(workOrders()).as("closed by itself").containsExactly("RESOLVED");
+            purgeAfterAMonth();
+            await().atMost(DEADLINE).untilAsserted(() -> assertThat(statuses()).isEmpty());
         }
     }
 
@@ -772,6 +780,14 @@ class WebhookDeliveriesIT {
 
     private JsonNode post(String path, String body) {
         return exchange(HttpMethod.POST, path, body);
+    }
+
+    private void purgeAfterAMonth() {
+        jdbc.sql("update webhook_deliveries set finished_at = finished_at - interval '31 days' where merchant_id = ?")
+                .param(merchant)
+                .update();
+        deliveryStore.purge(Duration.ofDays(30), 100);
+        reviewEndpoints();
     }
 
     private void reviewEndpoints() {

@@ -40,8 +40,15 @@ final class WebhookJobs {
     }
 
     @Bean
-    PeriodicTask webhookRetentionTask(DeliveryStore deliveries, EndpointStore endpoints, SecretStore secrets) {
+    PeriodicTask webhookRetentionTask(
+            DeliveryStore deliveries,
+            EndpointStore endpoints,
+            SecretStore secrets,
+            FailingEndpoints failing,
+            TransactionOperations transaction) {
         return new PeriodicTask("webhook-retention", Duration.ofMinutes(1), FirstRun.AFTER_START, () -> {
+            // After a long stop, a delivery can be old before it has a work order.
+            transaction.executeWithoutResult(status -> failing.updateWorkOrders());
             PeriodicTask.drain(DELETED_AT_ONCE, limit -> deliveries.purge(KEEP_DELIVERIES, limit));
             endpoints.purge();
             secrets.deleteExpired();

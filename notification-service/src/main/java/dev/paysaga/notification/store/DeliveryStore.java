@@ -1,5 +1,6 @@
 package dev.paysaga.notification.store;
 
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.notification.domain.DeliveryStatus;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import java.nio.charset.StandardCharsets;
@@ -276,7 +277,8 @@ public final class DeliveryStore {
     }
 
     /**
-     * Deletes old deliveries and those of deleted endpoints, with their attempts.
+     * Deletes old deliveries and those of deleted endpoints, with their attempts. Undelivered ones stay while their endpoint has an
+     * open work order, whose RETRY sends them.
      *
      * @param retention counted from when they were delivered, given up or held
      * @return how many were deleted
@@ -286,9 +288,19 @@ public final class DeliveryStore {
                         delete from webhook_deliveries
                          where delivery_id in (select delivery_id from webhook_deliveries
                                                 where finished_at < now() - ? * interval '1 second'
+                                                  and (status not in (?, ?) or endpoint_id not in (
+                                                      select aggregate_id from work_orders
+                                                       where status = 'OPEN' and kind = ? and aggregate_id is not null))
                                                 limit ?
                                                   for update skip locked)
-                        """).params(retention.toSeconds(), limit).update();
+                        """)
+                .params(
+                        retention.toSeconds(),
+                        DeliveryStatus.EXHAUSTED.name(),
+                        DeliveryStatus.HELD.name(),
+                        WorkOrderKind.WEBHOOK_FAILING.name(),
+                        limit)
+                .update();
         int orphaned = jdbc.sql("""
                         delete from webhook_deliveries
                          where delivery_id in (select d.delivery_id
