@@ -52,7 +52,9 @@ public enum WorkOrderKind {
     REQUESTS_LOST(null, "The database was replaced, so recent requests may be lost", WRITE_OFF),
     NOT_RECOVERED(null, "A recovery could not restore a published decision", WRITE_OFF),
     MISSING_AFTER_RECOVERY(null, "A restored order used a deposit or receipt that was lost", WRITE_OFF),
-    EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF);
+    EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF),
+    PROVIDER_KEY_REJECTED("console", "The provider rejects a merchant's key, so its card payments fail", WRITE_OFF),
+    API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF);
 
     private final @Nullable String service;
     private final String meaning;

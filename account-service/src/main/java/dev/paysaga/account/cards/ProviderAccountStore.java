@@ -31,9 +31,11 @@ public final class ProviderAccountStore {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    /** If the previous check has failed, the key explains the refused pages, so they no longer count. */
     private static final String KEY_ACCEPTED = """
             update provider_accounts
-            set key_checked_at = now(), key_check_due_at = now() + ? * interval '1 millisecond', key_rejected = false, can_charge = ?
+            set key_checked_at = now(), key_check_due_at = now() + ? * interval '1 millisecond', key_rejected = false, can_charge = ?,
+                refused_pages = case when key_rejected and key_checked_at is not null then 0 else refused_pages end
             where provider_account_id = ?
             """;
 

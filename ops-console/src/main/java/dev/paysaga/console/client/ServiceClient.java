@@ -47,6 +47,8 @@ public final class ServiceClient implements AutoCloseable {
     /** The console itself, which has work orders and parked events as the other services do. */
     public static final String CONSOLE = "console";
 
+    public static final String TOO_SLOW = "did not respond in time";
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** A page waits no longer for a service that hangs, and shows the rest. */
@@ -209,7 +211,7 @@ public final class ServiceClient implements AutoCloseable {
             return new Reply<>(service, 0, null, reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Reply<>(service, 0, null, "did not respond in time");
+            return new Reply<>(service, 0, null, TOO_SLOW);
         }
     }
 
@@ -247,14 +249,14 @@ public final class ServiceClient implements AutoCloseable {
             return new Reply<>(service, 0, null, "sent an unexpected response");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Reply<>(service, 0, null, "did not respond in time");
+            return new Reply<>(service, 0, null, TOO_SLOW);
         }
     }
 
     public static String reason(IOException e) {
         return switch (e) {
             case ConnectException refused -> "is down or cannot be reached";
-            case HttpTimeoutException late -> "did not respond in time";
+            case HttpTimeoutException late -> TOO_SLOW;
             case SSLException tls -> "failed the TLS connection: " + tls.getMessage();
             default -> "closed the connection without a complete response";
         };

@@ -181,6 +181,13 @@ public record WorkOrderText(
             case BACKUP_FAILING ->
                 general(kind, "Fix the cause below. This closes by itself after the next backup.", null);
             case DISK_LOW -> general(kind, "Free some space, or enlarge the disk. This then closes by itself.", null);
+            case PROVIDER_KEY_REJECTED ->
+                general(kind, "Enter a working key under Set-up. This then closes by itself.", null);
+            case API_KEY_EXPIRING ->
+                general(
+                        kind,
+                        "Under API keys, create a new key. Once the shop uses it, revoke the old one, which closes this.",
+                        null);
             case EVENTS_LOST ->
                 general(
                         kind,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -61,8 +62,19 @@ final class DiskJobs implements SchedulingConfigurer {
     /** Null if no disk is watched. One that cannot be measured counts as full. */
     @Nullable
     DiskSpace measure() {
-        File disk = folder == null ? null : folder.toFile();
-        return disk == null ? null : new DiskSpace(disk.getUsableSpace(), disk.getTotalSpace());
+        if (folder == null) {
+            return null;
+        }
+        File disk = folder.toFile();
+        try {
+            return jdbc.queryForObject(
+                    "select max(dump_bytes), bool_or(dumping) from backup_status",
+                    (row, number) -> new DiskSpace(
+                            disk.getUsableSpace(), disk.getTotalSpace(), row.getLong(1), row.getBoolean(2)));
+        } catch (DataAccessException e) {
+            // A full disk stops the database, too.
+            return new DiskSpace(disk.getUsableSpace(), disk.getTotalSpace(), 0, false);
+        }
     }
 
     private void check() {

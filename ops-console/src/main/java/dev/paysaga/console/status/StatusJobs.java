@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.toMap;
 import dev.paysaga.console.client.OpsToken;
 import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.status.domain.BackupStatus;
+import dev.paysaga.console.status.domain.Outages;
 import dev.paysaga.console.status.domain.Status;
 import dev.paysaga.console.system.Instance;
 import dev.paysaga.console.system.SystemReader;
+import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.wire.AdminClients;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,17 +19,17 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.core.KafkaAdmin;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
-import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.stereotype.Component;
 
 /** Checks the installation in the background, so that asking for the result costs nothing. */
 @Component
-final class StatusJobs implements SchedulingConfigurer, AutoCloseable {
+final class StatusJobs implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(StatusJobs.class);
 
@@ -43,6 +45,8 @@ final class StatusJobs implements SchedulingConfigurer, AutoCloseable {
     private final OrderIndex orders;
     private final BackupJobs backups;
     private final DiskJobs disk;
+    private final KeyJobs keys;
+    private final Outages outages = new Outages();
     private final AdminClients admins;
 
     private volatile @Nullable Status latest;
@@ -54,18 +58,21 @@ final class StatusJobs implements SchedulingConfigurer, AutoCloseable {
             OrderIndex orders,
             BackupJobs backups,
             DiskJobs disk,
+            KeyJobs keys,
             KafkaAdmin kafka) {
         this.system = system;
         this.token = token;
         this.orders = orders;
         this.backups = backups;
         this.disk = disk;
+        this.keys = keys;
         this.admins = new AdminClients(kafka.getConfigurationProperties());
     }
 
-    @Override
-    public void configureTasks(ScheduledTaskRegistrar registrar) {
-        registrar.addFixedDelayTask(this::check, CHECK_EVERY);
+    /** On its own thread, because a reconciliation can hold that of Spring's scheduler for minutes. */
+    @Bean
+    PeriodicTask statusCheckTask() {
+        return PeriodicTask.polling("status-check", CHECK_EVERY, this::check);
     }
 
     boolean isGood() {
@@ -80,10 +87,13 @@ final class StatusJobs implements SchedulingConfigurer, AutoCloseable {
 
     void check() {
         var failing = new ArrayList<String>();
+        List<String> restarting = List.of();
         Instant timedOutAt = null;
         BackupStatus backup = null;
         try {
-            failing.addAll(unhealthyServices());
+            List<Instance> replicas = system.read(token.get()).instances();
+            failing.addAll(servicesWithout(replicas, replica -> replica.status() == Instance.Status.UP));
+            restarting = outages.record(Instant.now(), servicesWithout(replicas, Instance::mayRun));
             timedOutAt = orders.lastTimeout();
             backup = backups.read();
         } catch (RuntimeException e) {
@@ -93,10 +103,13 @@ final class StatusJobs implements SchedulingConfigurer, AutoCloseable {
         if (!kafkaResponds()) {
             failing.add("Kafka");
         }
-        var status = new Status(Instant.now(), failing, timedOutAt, disk.measure(), backup);
+        var status =
+                new Status(Instant.now(), failing, restarting, keys.cardsFail(), timedOutAt, disk.measure(), backup);
         List<String> problems = status.problems();
         if (problems.isEmpty()) {
             goodUntilNanos = System.nanoTime() + GOOD_CHECK_LASTS.toNanos();
+        } else if (!restarting.isEmpty()) {
+            goodUntilNanos = System.nanoTime();
         }
         if (!problems.equals(latest instanceof Status before ? before.problems() : List.of())) {
             log.info("Status: {}", problems.isEmpty() ? "All is well." : String.join(" ", problems));
@@ -104,13 +117,9 @@ final class StatusJobs implements SchedulingConfigurer, AutoCloseable {
         latest = status;
     }
 
-    private List<String> unhealthyServices() {
-        var healthy = system.read(token.get()).instances().stream()
-                .collect(toMap(
-                        Instance::service,
-                        replica -> replica.status() == Instance.Status.UP,
-                        Boolean::logicalOr,
-                        LinkedHashMap::new));
+    private static List<String> servicesWithout(List<Instance> replicas, Predicate<Instance> good) {
+        var healthy =
+                replicas.stream().collect(toMap(Instance::service, good::test, Boolean::logicalOr, LinkedHashMap::new));
         healthy.values().removeIf(up -> up);
         return List.copyOf(healthy.keySet());
     }

@@ -1,5 +1,6 @@
 package dev.paysaga.console.system;
 
+import dev.paysaga.console.client.ServiceClient;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,11 @@ public record Instance(
         IMPAIRED,
         /** It does not answer. */
         DOWN
+    }
+
+    /** False if it refuses or drops connections. One that is only slow may be running. */
+    public boolean mayRun() {
+        return status != Status.DOWN || problems.contains(ServiceClient.TOO_SLOW);
     }
 
     static Instance down(String service, @Nullable String address, @Nullable String problem) {

@@ -36,7 +36,9 @@ class DifferenceParticipantTest {
             // The starter writes off those about the server.
             if (!"console".equals(kind.service())
                     || kind == WorkOrderKind.BACKUP_FAILING
-                    || kind == WorkOrderKind.DISK_LOW) {
+                    || kind == WorkOrderKind.DISK_LOW
+                    || kind == WorkOrderKind.PROVIDER_KEY_REJECTED
+                    || kind == WorkOrderKind.API_KEY_EXPIRING) {
                 continue;
             }
             UUID id = UUID.randomUUID();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.console.fixture.PagesServer;
 import dev.paysaga.console.status.domain.DiskSpace;
+import dev.paysaga.console.status.domain.ProviderKey;
 import dev.paysaga.saga.workorder.WorkOrder;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,7 +66,7 @@ class StatusIT extends PagesServer {
     void a_low_disk_has_one_work_order_until_there_is_room() {
         IntStream.range(0, 4).parallel().forEach(replica -> disk.report(gibibytes(4)));
         disk.report(gibibytes(5));
-        assertThat(open())
+        assertThat(openOfKind("DISK_LOW"))
                 .singleElement()
                 .extracting(WorkOrder::detail)
                 .asString()
@@ -73,14 +74,36 @@ class StatusIT extends PagesServer {
 
         disk.report(gibibytes(6));
 
-        assertThat(open()).isEmpty();
+        assertThat(openOfKind("DISK_LOW")).isEmpty();
+    }
+
+    @Test
+    void a_rejected_key_has_one_work_order_until_a_payment_works(@Autowired KeyJobs keys) {
+        UUID account = UUID.randomUUID();
+        IntStream.range(0, 4)
+                .parallel()
+                .forEach(replica ->
+                        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", true, false))));
+        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", false, true)));
+        // account-service is down, which changes nothing.
+        keys.check();
+
+        assertThat(keys.cardsFail()).isTrue();
+        assertThat(openOfKind("PROVIDER_KEY_REJECTED"))
+                .extracting(WorkOrder::merchantId)
+                .containsExactly("acme");
+
+        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", false, false)));
+
+        assertThat(keys.cardsFail()).isFalse();
+        assertThat(openOfKind("PROVIDER_KEY_REJECTED")).isEmpty();
     }
 
     private static DiskSpace gibibytes(long free) {
-        return new DiskSpace(free << 30, 40L << 30);
+        return new DiskSpace(free << 30, 40L << 30, 0, false);
     }
 
-    private List<WorkOrder> open() {
-        return workOrders.list(WorkOrder.Status.OPEN, "DISK_LOW", null, 10);
+    private List<WorkOrder> openOfKind(String kind) {
+        return workOrders.list(WorkOrder.Status.OPEN, kind, null, 10);
     }
 }

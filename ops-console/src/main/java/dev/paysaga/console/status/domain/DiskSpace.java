@@ -5,8 +5,13 @@ import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The disk that holds the databases and Kafka, in bytes. {@code paysaga doctor} has the same limits. */
-public record DiskSpace(long free, long total) {
+/**
+ * The disk that holds the databases and Kafka, in bytes. {@code paysaga doctor} has the same limits, without the dumps.
+ *
+ * @param dumps what a backup takes while it runs
+ * @param dumping whether one is running
+ */
+public record DiskSpace(long free, long total, long dumps, boolean dumping) {
 
     private static final long GIB = 1L << 30;
 
@@ -17,7 +22,7 @@ public record DiskSpace(long free, long total) {
     }
 
     public boolean isLow() {
-        return free < reserve();
+        return free + (dumping ? dumps : 0) < reserve();
     }
 
     /** With a margin, so that a value around the limit does not open one work order after another. */
@@ -40,12 +45,13 @@ public record DiskSpace(long free, long total) {
                 Locale.ROOT,
                 "The server's disk has %s. Payments stop when it is full. Enlarge it, or delete files: docker system df shows"
                         + " what Docker uses, and docker builder prune deletes its build cache. Never delete Docker's volumes."
-                        + " This work order closes when %.1f GiB are free.",
+                        + " This work order closes when %.1f GiB are free, of which a backup needs %.1f.",
                 text(),
-                (double) (reserve() + GIB) / GIB);
+                (double) (reserve() + GIB) / GIB,
+                (double) dumps / GIB);
     }
 
     private long reserve() {
-        return Math.max(5 * GIB, total / 10);
+        return Math.max(5 * GIB, total / 10) + dumps;
     }
 }

@@ -239,7 +239,13 @@ public final class WorkOrderActions {
                                 "Sends the exhausted deliveries again. Enable a disabled endpoint first.",
                                 Input.NONE),
                         WRITE_OFF);
-            case BACKUP_FAILING, DISK_LOW ->
+            case API_KEY_EXPIRING ->
+                List.of(new Option(
+                        "WRITE_OFF",
+                        "Let it expire",
+                        "Closes the work order. There is no further reminder for this key.",
+                        Input.NONE));
+            case BACKUP_FAILING, DISK_LOW, PROVIDER_KEY_REJECTED ->
                 List.of(new Option(
                         "WRITE_OFF",
                         "Remind me tomorrow",

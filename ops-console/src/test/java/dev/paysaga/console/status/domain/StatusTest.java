@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +35,10 @@ class StatusTest {
         var status = new Status(
                 NOW,
                 failing.isEmpty() ? List.of() : List.of(failing),
+                List.of(),
+                false,
                 timeout == null ? null : NOW.minusSeconds(timeout),
-                free == null ? null : new DiskSpace(free << 20, 40L << 30),
+                free == null ? null : new DiskSpace(free << 20, 40L << 30, 0, false),
                 backup == null
                         ? null
                         : new BackupStatus(
@@ -60,10 +64,85 @@ class StatusTest {
             """)
     void a_work_order_warns_before_the_disk_is_full(
             long free, long total, @Nullable Integer writtenOff, boolean opens, boolean closes) {
-        var disk = new DiskSpace(free << 30, total << 30);
+        var disk = new DiskSpace(free << 30, total << 30, 0, false);
 
         assertThat(disk.needsWorkOrder(NOW, writtenOff == null ? null : NOW.minus(Duration.ofHours(writtenOff))))
                 .isEqualTo(opens);
         assertThat(disk.isAmple()).isEqualTo(closes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "12, false, true, false",
+        "13, false, false, false",
+        "14, false, false, true",
+        "5, true, false, false",
+        "4, true, true, false"
+    })
+    void the_warning_allows_for_dumps_of_8_gib_and_counts_them_once(
+            long free, boolean dumping, boolean opens, boolean closes) {
+        var disk = new DiskSpace(free << 30, 40L << 30, 8L << 30, dumping);
+
+        assertThat(disk.needsWorkOrder(NOW, null)).isEqualTo(opens);
+        assertThat(disk.isAmple()).isEqualTo(closes);
+    }
+
+    /** One check per minute; x is an outage, and ! a problem. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            .xxxx.xx...,          ...........
+            x.x.x....,            ....!!...
+            x.x.xxx..x..,         ....!!!!.!!.
+            x.......x.......x.x,  ..................!
+            """)
+    void a_service_that_keeps_restarting_is_a_problem_for_two_more_minutes(String checks, String expected) {
+        var outages = new Outages();
+        var found = new StringBuilder();
+        for (int minute = 0; minute < checks.length(); minute++) {
+            Instant at = NOW.plus(Duration.ofMinutes(minute));
+            List<String> restarting = outages.record(at, checks.charAt(minute) == 'x' ? List.of("order") : List.of());
+            found.append(
+                    new Status(at, List.of(), restarting, false, null, null, null)
+                                    .problems()
+                                    .isEmpty()
+                            ? '.'
+                            : '!');
+        }
+        assertThat(found).hasToString(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disabled, false", "works rejected, false", "rejected, true", "rejected refusing disabled, true"})
+    void cards_are_a_problem_only_if_no_active_account_works(String accounts, boolean problem) {
+        List<ProviderKey> keys = Stream.of(accounts.split(" ", -1))
+                .map(one -> new ProviderKey(
+                        UUID.randomUUID(),
+                        "m",
+                        one.equals("disabled") ? "DISABLED" : "ACTIVE",
+                        one.equals("rejected"),
+                        one.equals("refusing")))
+                .toList();
+
+        assertThat(new Status(NOW, List.of(), List.of(), ProviderKey.noneWorks(keys), null, null, null).problems())
+                .hasSize(problem ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # status, hours left, written off, opens, stays open
+            ACTIVE,  ,    false, false, false
+            ACTIVE,  337, false, false, false
+            ACTIVE,  336, false, true,  true
+            ACTIVE,  8,   true,  false, true
+            EXPIRED, -1,  false, false, true
+            REVOKED, 8,   false, false, false
+            """)
+    void an_api_key_gets_one_work_order_two_weeks_before_it_expires(
+            String status, @Nullable Integer hours, boolean writtenOff, boolean opens, boolean stays) {
+        var key = new ShopKey(
+                UUID.randomUUID(), "m", "till", status, hours == null ? null : NOW.plus(Duration.ofHours(hours)));
+
+        assertThat(key.needsWorkOrder(NOW, writtenOff ? Instant.EPOCH : null)).isEqualTo(opens);
+        assertThat(key.isEnding(NOW)).isEqualTo(stays);
     }
 }

@@ -1,0 +1,45 @@
+package dev.paysaga.console.status.domain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key of a provider account, as account-service states it.
+ *
+ * @param refusing whether the account cannot charge, or its payment pages keep being refused
+ */
+public record ProviderKey(
+        UUID providerAccountId, String merchantId, String status, boolean keyRejected, boolean refusing) {
+
+    private static final Duration WRITE_OFF_LASTS = Duration.ofDays(1);
+
+    /** False for an installation that takes no cards. */
+    public static boolean noneWorks(List<ProviderKey> all) {
+        List<ProviderKey> active = all.stream().filter(ProviderKey::isActive).toList();
+        return !active.isEmpty() && active.stream().allMatch(ProviderKey::fails);
+    }
+
+    /** A key can pass its check and be rejected again for the next page, so its work order stays open until a page works. */
+    public boolean fails() {
+        return isActive() && (keyRejected || refusing);
+    }
+
+    /** @param writtenOffAt when an operator wrote off the latest work order; null if that did not happen */
+    public boolean needsWorkOrder(Instant now, @Nullable Instant writtenOffAt) {
+        return isActive() && keyRejected && (writtenOffAt == null || !now.isBefore(writtenOffAt.plus(WRITE_OFF_LASTS)));
+    }
+
+    /** The text of the work order. */
+    public String detail() {
+        return "Stripe rejects the API key of merchant " + merchantId
+                + ", so its card orders fail and its refunds wait."
+                + " The console's Providers page shows the cause. Enter a new key on the merchant's Set-up page.";
+    }
+
+    private boolean isActive() {
+        return status.equals("ACTIVE");
+    }
+}
