@@ -37,6 +37,7 @@ final class Backup implements AutoCloseable {
             List.of("jwt-private.pem", "jwt-public.pem", "provider-keys", "webhook-keys");
 
     private final Layout layout = Layout.here();
+    private final DiskGuard disk = new DiskGuard(WORK.toFile()::getUsableSpace);
     private final Dumps dumps;
     private final Schemas schemas;
     private final String passphrase;
@@ -45,6 +46,7 @@ final class Backup implements AutoCloseable {
 
     /** Waits until another backup or restore has ended. */
     Backup(PaymentSystem system) throws IOException {
+        storage().requireLasting(Mounts.read());
         this.dumps = new Dumps(system, FOLDER);
         this.schemas = new Schemas(system, FOLDER.resolve("schemas.zip"));
         String typed = System.getenv("PAYSAGA_PASSPHRASE");
@@ -81,33 +83,46 @@ final class Backup implements AutoCloseable {
         Files.writeString(used, location);
     }
 
+    /** The disk space that {@link #store} will take while it runs. */
+    long expectedBytes() throws SQLException {
+        return dumps.expectedBytes();
+    }
+
     /** Backs up the running system. */
-    Restic.Entry store() throws IOException, InterruptedException, SQLException {
-        String installation = dumps.installation();
+    Restic.Entry store(long expectedBytes) throws IOException, InterruptedException, SQLException {
         discard();
-        Files.createDirectory(
-                FOLDER, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
-            Instant time = dumps.write();
-            // After the snapshots, so that all schemas and keys that they use are included.
-            schemas.write();
-            for (String key : KEYS) {
-                Files.copy(layout.secrets().resolve(key), FOLDER.resolve(key));
-            }
-            Files.copy(layout.state().resolve(SETTINGS), FOLDER.resolve(SETTINGS));
-            new Manifest(release(), time, System.getenv("PAYSAGA_PUBLIC_URL"), migrations()).write(MANIFEST);
-            check();
-            return restic.store(FOLDER, time, installation);
+            return disk.run(expectedBytes, this::writeAndStore);
         } finally {
             discard();
         }
     }
 
+    private Restic.Entry writeAndStore() throws IOException, InterruptedException, SQLException {
+        String installation = dumps.installation();
+        Files.createDirectory(
+                FOLDER, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Instant time = dumps.write();
+        // After the snapshots, so that all schemas and keys that they use are included.
+        schemas.write();
+        for (String key : KEYS) {
+            Files.copy(layout.secrets().resolve(key), FOLDER.resolve(key));
+        }
+        // The owner's file may have changes that do not start.
+        Path started = layout.state().resolve("last-start").resolve(SETTINGS);
+        Files.copy(Files.exists(started) ? started : layout.state().resolve(SETTINGS), FOLDER.resolve(SETTINGS));
+        new Manifest(release(), time, System.getenv("PAYSAGA_PUBLIC_URL"), migrations()).write(MANIFEST);
+        check();
+        return restic.store(FOLDER, time, installation);
+    }
+
     /** Reads a backup completely, and refuses one that could not be restored. Changes only the working folder. */
-    Manifest fetch(Restic.Entry entry) throws IOException, InterruptedException {
+    Manifest fetch(Restic.Entry entry) throws IOException, InterruptedException, SQLException {
         discard();
-        restic.fetch(entry, FOLDER);
-        return check();
+        return disk.run(restic.bytesOf(entry), () -> {
+            restic.fetch(entry, FOLDER);
+            return check();
+        });
     }
 
     /** Fails unless this release can restore the files in the working folder. */

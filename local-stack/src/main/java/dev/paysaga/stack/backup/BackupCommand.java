@@ -39,6 +39,9 @@ public final class BackupCommand extends PaysagaCommand {
             returning id
             """;
 
+    private static final int UNFIT_REPOSITORY = 3;
+
+    private static final String DUMPS = "update backup_status set dump_bytes = ?, dumping = ? returning id";
     private static final String SUCCEEDED =
             "update backup_status set succeeded_at = ?::timestamptz, failed_at = null, error = null returning id";
     private static final String FAILED = "update backup_status set failed_at = now(), error = ? returning id";
@@ -52,8 +55,14 @@ public final class BackupCommand extends PaysagaCommand {
     @Option(names = "--new-repository", description = "Create the repository again if it has disappeared.")
     private boolean newRepository;
 
+    @Option(names = "--check-settings", hidden = true)
+    private boolean checkSettings;
+
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
+        if (checkSettings) {
+            return checkSettings();
+        }
         PaymentSystem system = system();
         if (!system.ports().onServer()) {
             throw new StackFailure("Backups need a server installation: see docs/server.md.");
@@ -69,6 +78,18 @@ public final class BackupCommand extends PaysagaCommand {
             Instant next = Instant.now().plus(interval);
             record(system, EXPECT, interval.toString(), sameMachine);
             Thread.sleep(backUp(system) ? Duration.between(Instant.now(), next) : RETRY);
+        }
+    }
+
+    /** For deploy/server/start.sh, which undoes changes of server.env but not of backup.env. */
+    private int checkSettings() throws IOException {
+        interval(System.getenv().getOrDefault("PAYSAGA_BACKUP_EVERY", "1h"));
+        try {
+            Backup.storage().requireLasting(Mounts.read());
+            return 0;
+        } catch (StackFailure e) {
+            note("paysaga: " + e.getMessage());
+            return UNFIT_REPOSITORY;
         }
     }
 
@@ -95,7 +116,7 @@ public final class BackupCommand extends PaysagaCommand {
     private boolean backUp(PaymentSystem system) throws InterruptedException {
         try (var backup = new Backup(system)) {
             backup.prepareRepository(newRepository);
-            Restic.Entry stored = backup.store();
+            Restic.Entry stored = store(system, backup);
             Terminal.OUT.println("Stored the backup " + stored.id() + " of " + stored.time() + ".");
             if (every != null) {
                 backup.repository().checkNextPart(Backup.WORK.resolve("checked-part"));
@@ -112,6 +133,18 @@ public final class BackupCommand extends PaysagaCommand {
             note("paysaga: " + cause);
             record(system, FAILED, cause);
             return false;
+        }
+    }
+
+    /** The console's disk warning allows for the dumps. */
+    private Restic.Entry store(PaymentSystem system, Backup backup)
+            throws IOException, InterruptedException, SQLException {
+        long bytes = backup.expectedBytes();
+        record(system, DUMPS, bytes, true);
+        try {
+            return backup.store(bytes);
+        } finally {
+            record(system, DUMPS, bytes, false);
         }
     }
 

@@ -36,6 +36,15 @@ record Dumps(PaymentSystem system, Path folder) {
         }
     }
 
+    /** A dump has no indexes, but its text is longer than the stored rows. So the databases' size is a cautious estimate. */
+    long expectedBytes() throws SQLException {
+        long bytes = 0;
+        for (String service : Databases.ALL) {
+            bytes += system.databases().number(service, "select pg_database_size(current_database())");
+        }
+        return bytes;
+    }
+
     /** When the first database was created. A restore keeps this time, and a new installation has another. */
     String installation() throws SQLException {
         try (Connection order = system.databases().administer("order")) {

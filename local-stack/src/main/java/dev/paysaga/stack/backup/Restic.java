@@ -179,6 +179,14 @@ final class Restic {
         Files.writeString(counter, Integer.toString(part));
     }
 
+    /** The size of its files; 0 if the backup is damaged, which {@link #fetch} then reports. */
+    long bytesOf(Entry backup) throws IOException, InterruptedException {
+        Program stats = run("stats", "--json", "--quiet", "--no-lock", "--no-cache", backup.id());
+        return stats.exitCode() == 0
+                ? new ObjectMapper().readTree(stats.output()).path("total_size").asLong()
+                : 0;
+    }
+
     /** Restic authenticates all that it reads. It needs no write access for this. */
     void fetch(Entry backup, Path folder) throws IOException, InterruptedException {
         run("restore", "--quiet", "--no-lock", "--no-cache", "--target=" + folder, backup.id() + ":" + folder)

@@ -13,7 +13,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The steps of a restore. deploy/server/restore.sh calls them, and starts the containers in between. */
-@Command(name = "restore", description = "Restores a server installation from a backup, on a server without data.")
+@Command(
+        name = "restore",
+        description = {
+            "Restores a server installation from a backup, on a server without data.",
+            "With --build as its first argument, it replaces the installed release with the checkout."
+        })
 public final class RestoreCommand extends PaysagaCommand {
 
     /** restore.sh then asks for it. */
@@ -57,7 +62,7 @@ public final class RestoreCommand extends PaysagaCommand {
         }
     }
 
-    private void fetch(Backup backup) throws IOException, InterruptedException {
+    private void fetch(Backup backup) throws IOException, InterruptedException, SQLException {
         List<Restic.Entry> entries = backup.repository().list();
         if (entries.isEmpty()) {
             throw new StackFailure(

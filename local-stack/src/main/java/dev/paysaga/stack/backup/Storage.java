@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The place that {@code backup.env} names, and what restic needs to reach it.
@@ -27,15 +28,39 @@ record Storage(Map<String, String> settings, Path ssh) {
 
     /** Whether the backups would be lost with this server. */
     boolean isOnThisMachine() {
-        if (location().matches("(?!local:)\\w+:.*")) {
-            return false;
-        }
         try {
-            Path folder = Path.of(location().replaceFirst("^local:", ""));
-            return !NETWORK_FILE_SYSTEMS.contains(Files.getFileStore(folder).type());
+            return folder() instanceof Path folder
+                    && !NETWORK_FILE_SYSTEMS.contains(Files.getFileStore(folder).type());
         } catch (IOException missing) {
             return true;
         }
+    }
+
+    /** Restic takes every address without a kind for a folder, and would create it inside the container. */
+    void requireLasting(Mounts mounts) throws IOException {
+        if (folder() instanceof Path folder && !mounts.keeps(withoutLinks(folder))) {
+            throw new StackFailure("RESTIC_REPOSITORY=" + location().replaceAll("[^/]*@", "")
+                    + " names a folder inside a container or a Docker volume, so its backups would be deleted with the data."
+                    + " In .paysaga/backup.env, write /backups, /backups/NAME, or an address that begins with s3: or sftp:."
+                    + " For another folder of this server, keep /backups and set PAYSAGA_BACKUP_FOLDER in server.env.");
+        }
+    }
+
+    /** Null for remote storage. */
+    private @Nullable Path folder() throws IOException {
+        String file = settings.getOrDefault("RESTIC_REPOSITORY_FILE", "");
+        String place =
+                file.isEmpty() ? location() : Files.readString(Path.of(file)).strip();
+        return place.matches("(?!local:)\\w+:.*")
+                ? null
+                : Backup.WORK.resolve(place.replaceFirst("^local:", "")).normalize();
+    }
+
+    private static Path withoutLinks(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        return parent == null || Files.exists(folder)
+                ? folder.toRealPath()
+                : withoutLinks(parent).resolve(folder.getFileName());
     }
 
     /** Refuses a kind that cannot work, and creates the SSH key when it is first needed. */
