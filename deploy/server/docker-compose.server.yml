@@ -9,6 +9,11 @@ x-logged: &logged
     driver: json-file
     options: { max-size: 10m, max-file: "5" }
 
+# Each probe starts processes, which is much of an idle server's work. /status notices an outage sooner.
+x-probed: &probed
+  <<: *logged
+  healthcheck: { interval: 60s, retries: 2 }
+
 x-added: &added
   <<: *logged
   read_only: true
@@ -24,16 +29,16 @@ x-small-database: &small-database
   - database
 
 x-service: &service
-  <<: *logged
+  <<: *probed
   # Only install, upgrade and restore build images. Their names differ from the demo's, so its builds do not replace them.
   pull_policy: never
   build: { args: { CLASS_ARCHIVE: "${PAYSAGA_CLASS_ARCHIVE:-trained}" } }
-  env_file: [{ path: "${PAYSAGA_STATE:?}/server.env", required: false }]
+  env_file: [{ path: "${PAYSAGA_SETTINGS:-${PAYSAGA_STATE}/server.env}", required: false }]
 
 x-service-environment: &service-environment
   JDK_JAVA_OPTIONS: ${PAYSAGA_SERVICE_OPTS:--XX:TieredStopAtLevel=1 -Xss512k -XX:ReservedCodeCacheSize=48m -XX:+UseCompactObjectHeaders -XX:TrimNativeHeapInterval=10000}
   # PAYSAGA_SERVICE_OPTS can override it. A service needs up to 190 MB besides its heap.
-  JAVA_TOOL_OPTIONS: -Xmx128m
+  JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -Xmx128m
   MALLOC_ARENA_MAX: 2
   # Each connection's cached plans take several megabytes of its database's memory, until it is replaced.
   SPRING_DATASOURCE_HIKARI_MAXLIFETIME: 300000
@@ -75,37 +80,37 @@ services:
       - caddy:/data/caddy
 
   order-db:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 208m
 
   inventory-db:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 144m
 
   account-db:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 224m
 
   notification-db:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 144m
 
   console-db:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 128m
 
   kafka:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     environment:
       # Kafka relies on replicas instead of fsync. Without either, a power cut would lose events that the relays count as sent.
@@ -116,7 +121,7 @@ services:
     mem_limit: 352m
 
   registry:
-    <<: *logged
+    <<: *probed
     ports: !reset []
     environment:
       JAVA_OPTS_APPEND: -Xms32m -Xmx96m -XX:TieredStopAtLevel=1 -Xss512k -XX:TrimNativeHeapInterval=10000
@@ -142,7 +147,7 @@ services:
     ports: !reset []
     environment:
       <<: *service-environment
-      JAVA_TOOL_OPTIONS: -Xmx104m
+      JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -Xmx104m
     mem_limit: 304m
 
   account:
@@ -152,7 +157,7 @@ services:
     environment:
       <<: *service-environment
       # An import holds its statement in memory.
-      JAVA_TOOL_OPTIONS: -Xmx224m
+      JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -Xmx224m
       ACCOUNT_STRIPE_API_BASE: ${ACCOUNT_STRIPE_API_BASE-https://api.stripe.com}
       ACCOUNT_CARDS_BASEURL: ${PAYSAGA_PUBLIC_URL:?}
     mem_limit: 448m
@@ -220,11 +225,11 @@ services:
     tmpfs: ["/tmp:mode=1777"]
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:2019/"]
-      interval: 15s
+      interval: 60s
       start_interval: 2s
       timeout: 10s
       start_period: 60s
-      retries: 3
+      retries: 2
     # Not on the services: it must respond while they are down.
     depends_on: &prepared
       prepare: { condition: service_completed_successfully }

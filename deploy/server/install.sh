@@ -24,7 +24,7 @@ replace_settings() {
 
 require_room() {
     local megabytes port
-    megabytes=$(($(docker info --format '{{.MemTotal}}') / 1024 / 1024))
+    megabytes=$(host_mebibytes)
     [ "$megabytes" -ge 3700 ] || fail "This server has $megabytes MiB of memory, and Paysaga needs 4 GB."
     [ "$megabytes" -ge 5500 ] || say "This server has $megabytes MiB of memory. Add 2 GB of swap: an upgrade builds while Paysaga runs."
     [[ ! $(containers) =~ caddy.running ]] || return 0
@@ -38,7 +38,7 @@ require_room() {
 # The demo signs every visitor in, so its signing key and its data must not become a server's.
 refuse_other_data() {
     if [ -e "$settings" ]; then
-        if [ ! -e "$state/installing" ] && has_data && docker image inspect "$project/cli:installed" > /dev/null 2>&1; then
+        if [ ! -e "$state/installing" ] && has_data && has_images; then
             fail "Paysaga is already installed for $(domain)." \
                 "To change a setting, edit $settings and run ./paysaga up. For a new release, run ./paysaga upgrade."
         fi
@@ -89,13 +89,14 @@ install_server() {
     fi
 
     prepare_state
+    lock
     touch "$state/installing"
     if [ -e "$settings" ]; then install -m 600 "$settings" "$draft"; else install -m 600 "$home/deploy/server/server.env" "$draft"; fi
     [ -z "$name" ] || replace_settings "$draft" PAYSAGA_DOMAIN "PAYSAGA_DOMAIN=$name"
     [ -z "$live" ] || replace_settings "$draft" ACCOUNT_CARDS_LIVE "ACCOUNT_CARDS_LIVE=$live"
     [ -z "$no_limits${limits[*]}" ] || replace_settings "$draft" 'SAGA_OPS_APPROVALLIMITS_[A-Z]*' "${limits[@]}"
     # Later commands need these too, and would otherwise move the ports or the backups.
-    for variable in PAYSAGA_{BIND_ADDRESS,HTTP_PORT,HTTPS_PORT,COMPOSE_FILES,BACKUP_FOLDER,PULL}; do
+    for variable in PAYSAGA_{BIND_ADDRESS,HTTP_PORT,HTTPS_PORT,COMPOSE_FILES,BACKUP_FOLDER,PULL,TUNED}; do
         [ -z "${!variable:-}" ] || replace_settings "$draft" "$variable" "$variable='${!variable}'"
     done
     own "$draft"
@@ -105,9 +106,9 @@ install_server() {
     fi
 
     build_images
-    install_images
-    rm -rf "$last_start"
-    start
+    rm -rf "$upgrading"
+    install_release
+    start || fail "Not all containers have started. When you have repaired the cause, repeat this command."
     print_summary
     rm "$state/installing"
     # Caddy has had the start of the services to get it.

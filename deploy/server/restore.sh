@@ -20,17 +20,29 @@ open_backup() {
     cli restore "$@" < /dev/null || return 1
 }
 
-load_backup() {
-    local databases=({order,inventory,account,notification,console}-db) name adopted=yes
-    [ -e "$state/restoring" ] || ! has_data || fail "This server has data, and a restore never replaces data." \
-        "To give it up, run ./paysaga backup if that still works, then ./paysaga restore --check, then ./paysaga down --volumes."
-    [ ! -e "$settings" ] || adopted=
+rebuild=
+
+build_release() {
     require_builder
+    build_images
+    rm -rf "$upgrading"
+    install_release
+}
+
+load_backup() {
+    local name adopted=yes
+    [ -e "$state/restoring" ] || ! has_data || fail "This server has data, and a restore never replaces data." \
+        "To give it up, run ./paysaga backup if that still works, then ./paysaga restore --check, then ./paysaga down --volumes." \
+        "To start Paysaga with it, run: ./paysaga up"
+    [ ! -e "$edited" ] || adopted=
+    if [ -e "$upgrading" ] && has_images; then reinstall_previous_release; fi
+    settings=$edited
+    # The checkout may be a release whose upgrade has failed.
+    if [ -n "$rebuild" ] || ! has_started || ! has_images; then build_release; fi
+    use_edited_settings
     prepare_state
     chmod 600 "$state/backup.env"
-    build_images
-    install_images
-    open_backup "$@" || fail "Nothing was restored."
+    open_backup "$@" || fail "Nothing was restored. If the backup needs a newer release, check that out, and run: ./paysaga restore --build"
     if [ -n "$adopted" ]; then
         # New backups go to the folder in which this one was found, not to that of the old server.
         sed -i '/^ *PAYSAGA_BACKUP_FOLDER *=/d' "$settings"
@@ -39,38 +51,53 @@ load_backup() {
     fi
 
     touch "$state/restoring"
-    rm -f "$state/installing" "$state/upgrading"
+    rm -f "$state/installing"
     compose down >&2 < /dev/null
-    for name in "${databases[@]}" kafka registry; do
+    for name in "${SERVERS[@]}"; do
         docker volume rm --force "${project}_$name" > /dev/null
     done
     say "Loading the databases."
-    { start_only "${databases[@]}" kafka registry && cli restore --step load < /dev/null; } ||
+    { or_undo_settings start_only "${SERVERS[@]}" && cli restore --step load < /dev/null; } ||
         fail "The restore has not finished. Repair the cause, and run ./paysaga restore again."
     mv "$state/restoring" "$state/catching-up"
 }
 
-restore() {
+# The console would report the events that are still in flight as differences.
+start_without_console() {
     local services
+    mapfile -t services < <(compose config --services | grep -vxE 'prepare|console|caddy|backup')
+    start_only "${SERVERS[@]}" && start_services order inventory account notification && start_only "${services[@]}"
+}
+
+restore() {
     require_docker
-    if [[ " $* " =~ \ (-h|--help|--list|--check)\  ]]; then
-        prepare_state
-        docker image inspect "$project/cli:installed" > /dev/null 2>&1 || { require_builder; build_images; install_images; }
-        if [[ " $* " =~ \ (-h|--help)\  ]]; then cli restore --help; else open_backup "$@"; fi
-        return
+    private_folder "$state"
+    if [ "${1:-}" = --build ]; then
+        rebuild=yes
+        shift
     fi
-    [[ $# -le 1 && ${1:-} != -* ]] || usage_error "restore takes the ID of a backup, --list or --check."
+    if [[ " $* " =~ \ (-h|--help|--list|--check)\  ]]; then
+        settings=$edited
+        prepare_state
+        # With data, only install may replace missing images.
+        has_images || has_data || { lock && build_release; } || exit
+        if [[ " $* " =~ \ (-h|--help)\  ]]; then cli restore --help; else open_backup "$@"; fi
+        return $?
+    fi
+    [[ $# -le 1 && ${1:-} != -* ]] || usage_error "restore takes [--build] [ID], --list or --check."
+    lock
     if [ -e "$state/catching-up" ] && [ ! -e "$state/restoring" ] && has_data; then
         say "Continuing the interrupted restore. To restore another backup, run ./paysaga down --volumes first."
+        use_edited_settings
     else
         load_backup "$@"
     fi
 
     say "Publishing the events again, and asking the provider. The server stays closed to the public meanwhile."
-    # The console would report the events that are still in flight as differences.
-    mapfile -t services < <(compose config --services | grep -vxE 'prepare|console|caddy|backup')
-    { start_only "${services[@]}" && cli restore --step catch_up < /dev/null; } ||
-        fail "The data is restored, but not all services have started. See ./paysaga status, then run ./paysaga restore again."
-    start
+    { or_undo_settings start_without_console && cli restore --step catch_up < /dev/null; } ||
+        fail "The data is restored, but not all services have started. Repair the cause, and run ./paysaga restore again." \
+            "If this release cannot start, check out one that works, and run: ./paysaga upgrade"
+    start || fail "The data is restored, but not all containers have started. Repair the cause, and run: ./paysaga up" \
+        "If this release cannot start, check out one that works, and run: ./paysaga upgrade"
     say "Paysaga is running at $(public_url). Sign in, and work through the work orders: see docs/restore.md."
 }

@@ -1,13 +1,17 @@
 #!/usr/bin/env bash
 # ./paysaga on a server: controls the containers, and runs every other command in one. Needs only bash and Docker.
 # Messages go to standard error, so that scripts can read a command's output.
+# Each return has a status: inside a trap, a bare one gives that of the interrupted command.
 set -euo pipefail
 
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 state=${PAYSAGA_STATE:-$home/.paysaga}
 [[ $state = /* ]] || state=$PWD/$state
-settings=$state/server.env
 last_start=$state/last-start
+upgrading=$state/upgrading
+# The owner's file, and the one that this command reads. Only commands that start containers read the former.
+edited=$state/server.env
+settings=$edited
 # Differs from the demo's, so that "docker compose" without ./paysaga never touches the server's containers or volumes.
 project=${COMPOSE_PROJECT_NAME:-paysaga-server}
 
@@ -69,23 +73,31 @@ owner() { stat -c %u:%g "$home/deploy/containers"; }
 # A caller can set this to the folder whose Compose files it needs.
 files=
 
-# PAYSAGA_COMPOSE_FILES names further Compose files, separated by colons.
-compose() {
-    local name local_name='' file further options folder=$home
-    [ ! -e "$state/went-back" ] || folder=$last_start
-    folder=${files:-$folder}
-    options=(--file "$folder/docker-compose.yml" --file "$folder/deploy/server/docker-compose.server.yml")
-    name=$(domain) || exit
-    [[ $name != *.localhost ]] || local_name=$name
+compose_folder() {
+    if [ -z "$files" ] && [ -e "$last_start/docker-compose.yml" ]; then echo "$last_start"; else echo "${files:-$home}"; fi
+}
+
+# Prints the owner's further Compose files.
+own_files() {
+    local file further
     IFS=: read -r -a further <<< "$(setting PAYSAGA_COMPOSE_FILES)"
     for file in "${further[@]}"; do
-        [[ $file = /* ]] || file=$home/$file
-        options+=(--file "$file")
+        if [[ $file = /* ]]; then printf '%s\n' "$file"; else printf '%s\n' "$home/$file"; fi
     done
+}
+
+compose() {
+    local name local_name='' file options folder
+    folder=$(compose_folder)
+    options=(--file "$folder/docker-compose.yml" --file "$folder/deploy/server/docker-compose.server.yml")
+    name=$(domain) || exit $?
+    [[ $name != *.localhost ]] || local_name=$name
+    ! is_tuned "$folder" || options+=(--file "$folder/deploy/server/docker-compose.tuned.yml")
+    while IFS= read -r file; do options+=(--file "$file"); done < <(own_files)
     [ ! -e "$settings" ] || options+=(--env-file "$settings")
     COMPOSE_PROJECT_NAME=$project PAYSAGA_STATE=$state PAYSAGA_OWNER=$(owner) PAYSAGA_DOMAIN=$name PAYSAGA_LOCAL_DOMAIN=$local_name \
         PAYSAGA_PUBLIC_URL=$(public_url) PAYSAGA_FILES=$folder PAYSAGA_CADDYFILE_CHECKSUM=$(cksum < "$folder/deploy/server/Caddyfile") \
-        docker compose --project-directory "$home" "${options[@]}" "$@"
+        PAYSAGA_SETTINGS=$settings docker compose --project-directory "$home" "${options[@]}" "$@"
 }
 
 # Further options of "docker compose run" for the function cli.
@@ -97,26 +109,18 @@ cli() {
     compose run --rm --no-deps -T "${run_options[@]}" cli "$@"
 }
 
-# "docker compose run" creates all volumes, so only their content tells. One that cannot be read counts as data.
-has_data() {
-    local volume data=/var/lib/postgresql/data image
-    image=$(sed -n '/^ *image: postgres:/ { s/.*image: //p; q; }' "$home/docker-compose.yml")
-    for volume in $(docker volume ls --quiet --filter "name=^${project}_.*-db\$"); do
-        docker run --rm --network none --volume "$volume:$data:ro" --entrypoint test "$image" ! -e $data/PG_VERSION >&2 || return 0
-    done
-    return 1
-}
-
 # Gives a new file or folder to the checkout's owner, as whom the command line runs.
 own() { [ "$EUID" -ne 0 ] || chown "$(owner)" "$@"; }
 
+backup_folder() { setting PAYSAGA_BACKUP_FOLDER "$state/backups"; }
+
+private_folder() { [ -d "$1" ] || { (umask 077 && mkdir -p "$1") && own "$1"; }; }
+
 prepare_state() {
-    local folder backups
-    backups=$(setting PAYSAGA_BACKUP_FOLDER "$state/backups")
+    local backups
+    backups=$(backup_folder)
     [[ $backups = /* ]] || fail "PAYSAGA_BACKUP_FOLDER must be an absolute path, but is $backups."
-    for folder in "$state" "$state/secrets" "$backups"; do
-        [ -d "$folder" ] || { (umask 077 && mkdir -p "$folder") && own "$folder"; }
-    done
+    private_folder "$state" && private_folder "$state/secrets" && private_folder "$backups" || return $?
     own "$state"
     if [ ! -e "$state/backup.env" ]; then
         install -m 600 "$home/deploy/server/backup.env" "$state/backup.env"
@@ -131,32 +135,6 @@ export_local_ca() {
     certificate=$(compose exec -T caddy cat /certificates/caddy/pki/authorities/local/root.crt 2> /dev/null < /dev/null) || return 0
     printf '%s\n' "$certificate" > "$state/local-ca.crt"
     own "$state/local-ca.crt"
-}
-
-# start_only [NAME...]
-start_only() { compose up --detach --wait --wait-timeout 900 --no-build "$@" >&2 < /dev/null; }
-
-# Caddy refuses all requests while it has this file: see upgrade.sh. It is in a volume, so that a reboot does not open the shop.
-CLOSED=/certificates/closed
-
-open_shop() {
-    compose exec -T caddy rm -f $CLOSED > /dev/null 2>&1 < /dev/null ||
-        fail "Caddy is not running. See ./paysaga logs caddy, then run: ./paysaga up"
-}
-
-start() {
-    require_images
-    prepare_state
-    rm -f "$state/catching-up"
-    if ! start_only --remove-orphans; then
-        # Compose gives up at the first failure, whatever it has yet to start.
-        compose up --detach --no-build --no-deps caddy backup > /dev/null 2>&1 < /dev/null || true
-        (open_shop) 2> /dev/null || true
-        fail "Not all containers have started. See ./paysaga status and ./paysaga logs NAME, then repeat this command."
-    fi
-    open_shop
-    export_local_ca
-    remember_start
 }
 
 # One line per container: service, state, status and ports, separated by tabs.
@@ -182,45 +160,18 @@ refuse_while_restoring() {
     [ ! -e "$state/restoring" ] || fail "A restore has not finished, so the data is incomplete. Run ./paysaga restore again."
 }
 
+lock() {
+    exec 9< "$state"
+    flock --nonblock 9 || fail "Another command is starting or stopping Paysaga. Wait until it has ended."
+}
+
 require_installation() {
     refuse_while_restoring
-    [ -e "$settings" ] || fail "There is no server installation in $state. Create one with: ./paysaga install"
+    [ -e "$edited" ] || fail "There is no server installation in $state. Create one with: ./paysaga install"
     [ ! -e "$state/installing" ] || fail "The installation has not finished. Run ./paysaga install again."
-    exec 9< "$state"
-    flock --nonblock 9 || fail "Another up, upgrade or restart is running. Wait until it has ended."
+    lock
     require_docker
     has_data || fail "Docker has no data of $project. Run ./paysaga restore, or ./paysaga install to start with empty databases."
-}
-
-up() {
-    require_installation
-    if [ -e "$state/upgrading" ]; then
-        say "An upgrade was interrupted."
-        go_back
-    else
-        start
-    fi
-    say "Paysaga is running at $(public_url)"
-}
-
-down() {
-    local volumes='' confirmed=''
-    while [ $# -gt 0 ]; do
-        case $1 in
-            --volumes) volumes=--volumes ;;
-            --domain=*) confirmed=${1#*=} ;;
-            --domain) confirmed=${2:-} && shift ;;
-            *) usage_error "down does not take $1." ;;
-        esac
-        shift || true
-    done
-    if [ -n "$volumes" ]; then
-        [ -n "$confirmed" ] || confirmed=$(ask "This deletes all orders, accounts and operators of $(domain). To confirm, type the domain:")
-        [ "$(plain_domain "$confirmed" 2> /dev/null)" = "$(domain)" ] || fail "That is not $(domain). Nothing was stopped or deleted."
-    fi
-    compose --profile cli down --remove-orphans $volumes >&2 < /dev/null
-    [ -z "$volumes" ] || rm -f "$state/catching-up" "$state/upgrading"
-    [ -z "$volumes" ] || say "Deleted the data. The settings, secrets and backups in $state are kept."
 }
 
 # Exits 1 unless every container is up.
@@ -232,8 +183,12 @@ status() {
         printf '%-16s %s\n' "$service" "${text:-Stopped}"
         [[ $condition = running && ! $text =~ unhealthy|starting ]] || code=1
     done
-    [ ! -e "$state/upgrading" ] || fail "An upgrade has closed the shop. If it is no longer running, go back with: ./paysaga up"
-    return $code
+    refuse_while_restoring
+    [ $code -eq 0 ] || has_data || fail "Docker has no data of $project. To load the latest backup, run: ./paysaga restore"
+    [ ! -e "$state/catching-up" ] || fail "A restore has not finished. If it is no longer running, run ./paysaga restore again."
+    [ ! -e "$upgrading" ] || fail "An upgrade has closed the shop. If it is no longer running, go back with: ./paysaga up"
+    [ $code -eq 0 ] || fail "Not all containers are up. To start them, or see why they fail, run: ./paysaga up"
+    compose exec -T caddy test ! -e $CLOSED < /dev/null || fail "The shop is still closed after an upgrade. To open it, run: ./paysaga up"
 }
 
 restart() {
@@ -282,6 +237,8 @@ main() {
     fi
     [[ ! $command =~ ^(upgrade|up|status)$ || $# -eq 0 ]] || usage_error "On a server, $command takes no arguments."
     [ ! -e "$settings" ] || [ -r "$settings" ] || fail "Cannot read $settings. Run this command as its owner, or with sudo."
+    adopt_release_0_4_0
+    [ "$command" = install ] || settings=$(good_settings)
     case $command in
         -h | --help | help) cat "$home/deploy/server/help.txt" ;;
         install)
@@ -312,6 +269,12 @@ main() {
 
 # shellcheck source=deploy/server/images.sh
 . "$home/deploy/server/images.sh"
+# shellcheck source=deploy/server/release.sh
+. "$home/deploy/server/release.sh"
+# shellcheck source=deploy/server/start.sh
+. "$home/deploy/server/start.sh"
+# shellcheck source=deploy/server/volumes.sh
+. "$home/deploy/server/volumes.sh"
 # shellcheck source=deploy/server/upgrade.sh
 . "$home/deploy/server/upgrade.sh"
 

@@ -34,10 +34,13 @@ class ServerScriptTest {
                 "compose version"*) echo "${COMPOSE:-v2.26.1}" ;;
                 "buildx version") echo "github.com/docker/buildx ${BUILDX:-v0.13.1+ds1} 1234567" ;;
                 *" ps --all --quiet "*) for name; do :; done; echo "$name" ;;
-                "inspect "*" ${CRASHES:-never}") echo "2 starting" ;;
-                "inspect "*" ${HANGS_UP:-never}") kill -HUP "$(cat "$CALLS.pid")"; echo "0 healthy" ;;
-                "inspect "*) echo "0 healthy" ;;
+                "inspect "*" ${CRASHES:-never}")
+                    grep -q "^tag paysaga-server/previous" "$CALLS" && echo "0 running healthy" || echo "$(wc -l < "$CALLS") restarting" ;;
+                *"${INTERRUPTED:-never}"*) kill -INT "$(cat "$CALLS.pid")"; exit 130 ;;
+                "inspect "*" ${HANGS_UP:-never}") kill -HUP "$(cat "$CALLS.pid")"; echo "0 running healthy" ;;
+                "inspect "*) echo "0 running healthy" ;;
                 "logs "*) echo "Caused by: the migration" ;;
+                *DockerRootDir*) echo "${ROOT:-/var/lib/docker}" ;;
                 info*) echo "${MEMORY:-8000000000}" ;;
                 "volume ls"*) echo "${VOLUMES:-}" ;;
                 *PG_VERSION) [ -n "${EMPTY:-}" ] ;;
@@ -57,6 +60,7 @@ class ServerScriptTest {
         simulate("docker", DOCKER);
         simulate("uname", "#!/bin/sh\necho ${SYSTEM:-Linux}");
         simulate("df", "#!/bin/sh\necho Avail; echo \" ${FREE:-9000}\"");
+        simulate("sleep", "#!/bin/sh");
         simulate("lscpu", "#!/bin/sh\necho ${CPU:-x86_64 sse4_2 avx2}");
         environment.put("PATH", folder.resolve("bin") + ":/usr/bin:/bin");
         environment.put("CALLS", folder.resolve("calls").toString());
@@ -95,6 +99,7 @@ class ServerScriptTest {
             --domain a.example                                  | FAILS=buildx      | Buildx plugin is not installed
             --domain a.example                                  | COMPOSE=v5.0.1    | needs 0.17 or newer
             --domain a.example                                  | CPU=x86_64 avx    | lacks AVX2
+            --domain a.example                                  | ROOT=/var/snap/d  | This Docker is a snap
             --domain a.example                                  | FREE=3000         | a build needs 3 GiB
             --domain a.example                                  | MEMORY=2000000000 | needs 4 GB
             --domain a.example                                  | VOLUMES=order-db  | already has volumes
@@ -107,6 +112,24 @@ class ServerScriptTest {
 
         assertRefused(run("install " + options), message);
         assertThat(folder.resolve("state")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # bytes,    PAYSAGA_TUNED, own Compose file, tuned
+            4100000000, '',  '',              false
+            8000000000, '',  '',              true
+            8000000000, No,  '',              false
+            8000000000, '',  mem_limit: 400m, false
+            6000000000, yes, mem_limit: 900m, true
+            """)
+    void the_compiler_follows_the_memory_unless_the_owner_has_chosen(
+            String bytes, String choice, String own, boolean tuned) throws Exception {
+        Path file = Files.writeString(folder.resolve("own.yml"), own);
+        environment.putAll(Map.of("MEMORY", bytes, "PAYSAGA_TUNED", choice, "PAYSAGA_COMPOSE_FILES", file.toString()));
+        run("install --domain a.example");
+
+        assertThat(run("logs").calls).contains((tuned ? "tuned" : "server") + ".yml --file " + file);
     }
 
     @Test
@@ -160,7 +183,8 @@ class ServerScriptTest {
     @CsvSource(delimiter = '|', textBlock = """
             CRASHES  | account                 | account did not become ready. From its log:
             CRASHES  | order                   | Caused by: the migration
-            FAILS    | console-db kafka        | see Docker's message
+            FAILS    | --force-recreate inv    | see Docker's message
+            INTERRUPTED | --force-recreate inv | the previous release is running
             HANGS_UP | console                 | Starting the new release
             """)
     void a_failed_upgrade_starts_the_previous_images_and_settings(String fault, String where, String message)
@@ -185,9 +209,7 @@ class ServerScriptTest {
         assertThat(state("server.env.failed")).content().contains("NEW=1");
 
         environment.remove(fault);
-        assertThat(run("up").calls).contains(previous);
         assertThat(run("upgrade").code).isZero();
-        assertThat(run("up").calls).doesNotContain(previous);
     }
 
     @Test
@@ -201,12 +223,12 @@ class ServerScriptTest {
 
         pipe.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
 
-        assertThat(state("went-back")).exists();
+        assertThat(state("upgrading")).doesNotExist();
         assertThat(folder.resolve("calls")).content().contains("rm -f /certificates/closed");
     }
 
     @Test
-    void up_goes_back_after_an_upgrade_was_killed() throws Exception {
+    void up_goes_back_after_an_upgrade_of_0_5_0_was_killed() throws Exception {
         installed();
         run("up");
         Files.createFile(state("upgrading"));
@@ -215,6 +237,30 @@ class ServerScriptTest {
         assertThat(run("up").calls)
                 .containsSubsequence("tag paysaga-server/previous:", " up ", "rm -f /certificates/closed");
         assertThat(run("up").calls).doesNotContain("tag ");
+    }
+
+    @Test
+    void volumes_are_deleted_only_after_backups_in_them_have_been_moved() throws Exception {
+        installed();
+        assertThat(run("down --volumes --domain a.example").calls)
+                .containsSubsequence(" stop backup", " rescue /backups", " down ");
+
+        environment.put("FAILS", " rescue /backups");
+        Result down = run("down --volumes --domain a.example");
+
+        assertRefused(down, "nothing was deleted");
+        assertThat(down.calls).doesNotContain(" down ");
+    }
+
+    @Test
+    void an_unfit_repository_is_reported_and_keeps_the_shop_open() throws Exception {
+        installed();
+        environment.put("FAILS", "--check-settings");
+
+        assertRefused(run("up"), "is running at https://a.example:6, but makes no backups");
+        Result upgrade = run("upgrade");
+        assertRefused(upgrade, "Nothing was upgraded");
+        assertThat(upgrade.calls).doesNotContain("/closed", " stop ");
     }
 
     @Test
@@ -339,7 +385,7 @@ class ServerScriptTest {
         // Under nohup, the script would inherit an ignored SIGHUP, which bash cannot trap.
         var command = new ArrayList<>(List.of(
                 "env",
-                "--default-signal=HUP",
+                "--default-signal=HUP,INT",
                 "/bin/bash",
                 Path.of("../paysaga").toAbsolutePath().toString()));
         command.addAll(List.of(arguments.split(" ", -1)));

@@ -1,6 +1,7 @@
 package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -57,6 +59,7 @@ final class Server {
         host = DOMAIN + ":" + paysaga.variable("PAYSAGA_SHOP_PORT");
         paysaga.with("COMPOSE_PROJECT_NAME", PROJECT)
                 .with("PAYSAGA_PULL", "no")
+                .with("PAYSAGA_TUNED", "no")
                 .with("PAYSAGA_BIND_ADDRESS", "127.0.0.1")
                 .with("PAYSAGA_HTTPS_PORT", paysaga.variable("PAYSAGA_SHOP_PORT"))
                 .with("PAYSAGA_HTTP_PORT", paysaga.variable("PAYSAGA_CONSOLE_PORT"))
@@ -112,6 +115,21 @@ final class Server {
                 .findFirst()
                 .orElseThrow()
                 .group();
+    }
+
+    void awaitStatus(int expected, Duration within) {
+        await().pollInterval(Duration.ofSeconds(1))
+                .ignoreException(UncheckedIOException.class)
+                .atMost(within)
+                .untilAsserted(() -> assertThat(status()).isEqualTo(expected));
+    }
+
+    int status() {
+        try (Client monitor = client("")) {
+            return monitor.send("/status", null).status();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     SandboxAccount sandbox(String name) {

@@ -101,7 +101,7 @@ final class ServerUpgradeIT {
         withOrders(
                 "upgrade", () -> assertThat(SERVER.succeed("./paysaga upgrade")).contains("Upgraded."));
 
-        awaitStatus(200, WAIT);
+        SERVER.awaitStatus(200, WAIT);
         assertThat(SERVER.succeed("docker image ls --quiet paysaga-test-server/previous"))
                 .isBlank();
         assertThat(SERVER.succeed("docker inspect --format '{{.HostConfig.Memory}}' " + Server.all("ps"))
@@ -126,7 +126,7 @@ final class ServerUpgradeIT {
 
         withOrders("second-failure", () -> assertUpgradeGoesBack("contains null values"));
 
-        awaitStatus(200, WAIT);
+        SERVER.awaitStatus(200, WAIT);
         assertThat(settings).hasContent(before);
         assertThat(Path.of(settings + ".failed")).content().contains("=2h");
         assertThat(SERVER.sql("order", "select count(later) from orders")).containsExactly("0");
@@ -143,19 +143,19 @@ final class ServerUpgradeIT {
         withOrders("full-disk", () -> {
             AROUND.leaveFree(3000);
             await().pollInterval(Duration.ofSeconds(2)).atMost(WAIT).until(() -> isOpen("DISK_LOW"));
-            assertThat(status()).isEqualTo(200);
+            assertThat(SERVER.status()).isEqualTo(200);
 
             AROUND.leaveFree(0);
-            awaitStatus(503, NOTICED_WITHIN);
+            SERVER.awaitStatus(503, NOTICED_WITHIN);
             await().pollInterval(Duration.ofSeconds(2))
                     .atMost(WAIT)
                     .until(() -> SERVER.succeed("docker inspect --format '{{.RestartCount}}' " + Server.all("ps --all"))
                             .lines()
                             .anyMatch(crashes -> Integer.parseInt(crashes) > 1));
-            assertThat(status()).isEqualTo(503);
+            assertThat(SERVER.status()).isEqualTo(503);
 
             AROUND.deleteFiller();
-            awaitStatus(200, WAIT.multipliedBy(2));
+            SERVER.awaitStatus(200, WAIT.multipliedBy(2));
         });
 
         await().pollInterval(Duration.ofSeconds(2)).atMost(WAIT).until(() -> !isOpen("DISK_LOW"));
@@ -167,17 +167,17 @@ final class ServerUpgradeIT {
         for (String container : List.of("kafka", "inventory-db", "console")) {
             SERVER.succeed("docker pause paysaga-test-server-%s-1".formatted(container));
             try {
-                awaitStatus(503, NOTICED_WITHIN);
+                SERVER.awaitStatus(503, NOTICED_WITHIN);
             } finally {
                 SERVER.succeed("docker unpause paysaga-test-server-%s-1".formatted(container));
             }
-            awaitStatus(200, WAIT);
+            SERVER.awaitStatus(200, WAIT);
         }
 
         SERVER.sql("console", "update backup_status set succeeded_at = now() - interval '3 hours'");
-        awaitStatus(503, NOTICED_WITHIN);
+        SERVER.awaitStatus(503, NOTICED_WITHIN);
         SERVER.succeed("./paysaga backup");
-        awaitStatus(200, WAIT);
+        SERVER.awaitStatus(200, WAIT);
     }
 
     @Test
@@ -194,7 +194,7 @@ final class ServerUpgradeIT {
         Files.writeString(SERVER.state.resolve("backup.env"), storage);
         SERVER.succeed("echo " + passphrase + " | ./paysaga restore");
 
-        withOrders("restored", () -> awaitStatus(200, WAIT));
+        withOrders("restored", () -> SERVER.awaitStatus(200, WAIT));
         LOADS.forEach(ServerUpgradeIT::assertSettledOnce);
         assertThat(SERVER.succeed("./paysaga reconcile")).contains("no difference");
     }
@@ -276,19 +276,5 @@ final class ServerUpgradeIT {
     private static boolean isOpen(String kind) {
         return !SERVER.sql("console", "select 1 from work_orders where status = 'OPEN' and kind = '" + kind + "'")
                 .isEmpty();
-    }
-
-    private static void awaitStatus(int expected, Duration within) {
-        await().pollInterval(Duration.ofSeconds(1))
-                .atMost(within)
-                .untilAsserted(() -> assertThat(status()).isEqualTo(expected));
-    }
-
-    private static int status() {
-        try (Server.Client monitor = SERVER.client("")) {
-            return monitor.send("/status", null).status();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
