@@ -146,6 +146,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("nightly")
     void stock_is_not_sold_twice_and_a_lost_receipt_gets_a_work_order() {
         shop.receive("rare", "rare", 1);
         stack.lag("inventory-db");

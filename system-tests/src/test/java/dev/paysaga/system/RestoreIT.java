@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Restores databases from copies of their folders while the other services keep running with later data. */
 @OnSharedStack
+@Tag("nightly")
 @Order(SharedStack.FIRST + 2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestoreIT {
