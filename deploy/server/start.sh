@@ -45,7 +45,8 @@ start_only() {
 }
 
 # Unlike Compose, this tolerates one crash, and knows which service has failed.
-start_services() { compose up --detach --no-build --no-deps "$@" >&2 < /dev/null && await_ready "$@"; }
+# With --no-deps, Compose 2.26 to 2.29 would replace the containers again at the next "up" (docker/compose#12069).
+start_services() { compose up --detach --no-build "$@" >&2 < /dev/null && await_ready "$@"; }
 
 open_shop() {
     compose exec -T caddy rm -f $CLOSED > /dev/null 2>&1 < /dev/null && return 0

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # server.sh sources this file, and sets the variables
 # ./paysaga upgrade, and the way back. release.sh describes its folders.
 
-replace_services() { compose up --detach --no-build --no-deps --force-recreate "$@" >&2 < /dev/null && await_ready "$@"; }
+replace_services() { compose up --detach --no-build --force-recreate "$@" >&2 < /dev/null && await_ready "$@"; }
 
 # The shop stays closed, so a release that is given up has accepted nothing. account-service starts last: its new events
 # then reach only services that know them, and there are none if it fails.
