@@ -70,12 +70,13 @@ start_without_console() {
 }
 
 restore() {
+    local argument
     require_docker
     private_folder "$state"
-    if [ "${1:-}" = --build ]; then
-        rebuild=yes
+    for argument; do
         shift
-    fi
+        if [ "$argument" = --build ]; then rebuild=yes; else set -- "$@" "$argument"; fi
+    done
     if [[ " $* " =~ \ (-h|--help|--list|--check)\  ]]; then
         settings=$edited
         prepare_state

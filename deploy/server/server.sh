@@ -94,6 +94,8 @@ compose() {
     [[ $name != *.localhost ]] || local_name=$name
     ! is_tuned "$folder" || options+=(--file "$folder/deploy/server/docker-compose.tuned.yml")
     while IFS= read -r file; do options+=(--file "$file"); done < <(own_files)
+    # The progress of a second start would bury the cause of the first one's failure.
+    [ -z "$settings_undone" ] || options+=(--progress quiet)
     [ ! -e "$settings" ] || options+=(--env-file "$settings")
     COMPOSE_PROJECT_NAME=$project PAYSAGA_STATE=$state PAYSAGA_OWNER=$(owner) PAYSAGA_DOMAIN=$name PAYSAGA_LOCAL_DOMAIN=$local_name \
         PAYSAGA_PUBLIC_URL=$(public_url) PAYSAGA_FILES=$folder PAYSAGA_CADDYFILE_CHECKSUM=$(cksum < "$folder/deploy/server/Caddyfile") \

@@ -44,7 +44,8 @@ report_rescued_backups() {
     local folder
     for folder in $rescued; do
         say "" "Backups were stored inside a Docker volume, and are now in $(backup_folder)/${folder##*/}." \
-            "Check RESTIC_REPOSITORY in $state/backup.env. To restore these backups, set it to $folder."
+            "Check RESTIC_REPOSITORY in $state/backup.env. To restore these backups, set it to $folder first." \
+            "./paysaga restore --list then shows their dates. New backups go there until you change it again."
     done
 }
 
@@ -68,11 +69,11 @@ down() {
         fail "Could not make sure that the volumes hold no backups, so nothing was deleted. To continue the backups, run: ./paysaga up"
     fi
     compose --profile cli down --remove-orphans $volumes >&2 < /dev/null
+    report_rescued_backups
     if [ -n "$volumes" ]; then
         rm -f "$state/catching-up"
         say "Deleted the data. The settings, secrets and backups in $state are kept. To load the latest backup, run: ./paysaga restore"
     else
         say "Paysaga is stopped. To start it, run: ./paysaga up"
     fi
-    report_rescued_backups
 }

@@ -13,12 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The steps of a restore. deploy/server/restore.sh calls them, and starts the containers in between. */
-@Command(
-        name = "restore",
-        description = {
-            "Restores a server installation from a backup, on a server without data.",
-            "With --build as its first argument, it replaces the installed release with the checkout."
-        })
+@Command(name = "restore", description = "Restores a server installation from a backup, on a server without data.")
 public final class RestoreCommand extends PaysagaCommand {
 
     /** restore.sh then asks for it. */
@@ -38,6 +33,10 @@ public final class RestoreCommand extends PaysagaCommand {
 
     @Option(names = "--check", description = "Only read the backup, and check that it can be restored.")
     private boolean check;
+
+    @Option(names = "--build", description = "Replace the installed release with the checkout first.")
+    @SuppressWarnings("unused") // restore.sh takes it; this is its help
+    private boolean build;
 
     @Option(names = "--step", hidden = true)
     private Step step = Step.FETCH;

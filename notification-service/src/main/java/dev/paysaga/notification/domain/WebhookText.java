@@ -2,6 +2,7 @@ package dev.paysaga.notification.domain;
 
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.WorkOrderKind;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +31,13 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
             "Capture number",
             "refundedAmount",
             "Total refunded");
+
+    /** These have no order, and their detail is written for the owner. */
+    private static final Set<WorkOrderKind> OF_INSTALLATION = Set.of(
+            WorkOrderKind.BACKUP_FAILING,
+            WorkOrderKind.DISK_LOW,
+            WorkOrderKind.PROVIDER_KEY_REJECTED,
+            WorkOrderKind.API_KEY_EXPIRING);
 
     /** An order number that no chat tool reads as markup or as a link. */
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} -]*");
@@ -109,7 +117,14 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
                 type == WebhookType.WORK_ORDER_OPENED
                         ? "Open Work orders in the console to decide.\n\nTechnical details\n"
                         : "");
-        for (String field : data.keySet()) {
+        var fields = new ArrayList<>(data.keySet());
+        if (type == WebhookType.WORK_ORDER_OPENED
+                && WorkOrderKind.of(value("kind")) instanceof WorkOrderKind kind
+                && OF_INSTALLATION.contains(kind)) {
+            lines.insert(0, value("detail") + "\n\n");
+            fields.removeAll(Set.of("detail", "orderId"));
+        }
+        for (String field : fields) {
             if (field.equals("payerBalance")) {
                 lines.append(part(field).balance());
             } else if (!OMITTED.contains(field) && !value(field).isEmpty()) {

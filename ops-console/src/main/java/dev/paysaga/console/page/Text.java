@@ -49,7 +49,7 @@ public final class Text {
 
     /** {@code WORK_ORDER} as {@code Work order}. */
     public static String words(String constant) {
-        return capitalized(constant.toLowerCase(Locale.ROOT).replace('_', ' '));
+        return capitalized(constant.toLowerCase(Locale.ROOT).replace('_', ' ').replaceFirst("^api ", "API "));
     }
 
     public static String capitalized(String text) {

@@ -45,7 +45,7 @@ public record DiskSpace(long free, long total, long dumps, boolean dumping) {
                 Locale.ROOT,
                 "The server's disk has %s. Payments stop when it is full. Enlarge it, or delete files: docker system df shows"
                         + " what Docker uses, and docker builder prune deletes its build cache. Never delete Docker's volumes."
-                        + " This work order closes when %.1f GiB are free, of which a backup needs %.1f.",
+                        + " This work order closes when %.1f GiB are free, of which a backup needs %.2f.",
                 text(),
                 (double) (reserve() + GIB) / GIB,
                 (double) dumps / GIB);

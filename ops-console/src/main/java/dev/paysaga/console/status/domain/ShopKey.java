@@ -38,6 +38,6 @@ public record ShopKey(
         return "The API key " + name + " of merchant " + merchantId
                 + (status.equals("EXPIRED") ? " expired on " : " expires on ")
                 + TIME.format(Objects.requireNonNull(expiresAt))
-                + ". From then on, a shop that uses it cannot place orders. Create a new key, and give it to the shop.";
+                + ". From then on, a shop that uses it cannot place orders. Create a new key, give it to the shop, and revoke this one.";
     }
 }
