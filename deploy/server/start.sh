@@ -111,7 +111,7 @@ settings_undone=
 # Makes server.env the settings of this command, once it has passed the checks or is undone.
 use_edited_settings() {
     settings=$edited
-    cmp -s "$edited" "$(good_settings)" || check_settings || { undo_settings && settings_undone=yes; } ||
+    [ ! -e "$edited" ] || cmp -s "$edited" "$(good_settings)" || check_settings || { undo_settings && settings_undone=yes; } ||
         fail "Correct $edited, then run: ./paysaga up"
 }
 

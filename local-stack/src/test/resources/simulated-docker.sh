@@ -52,7 +52,7 @@ compose() {
         ps*) [ ! -e "containers/${!#}" ] || echo "${!#}" ;;
         exec*/certificates/closed) [ -e containers/caddy ] && "${@:4:$#-4}" closed ;;
         run*" cli backup") [ -e containers/order-db ] && cp data backup ;;
-        run*" cli restore") [ -e backup ] ;;
+        run*" cli restore") [ -e backup ] && { [ -e "$PAYSAGA_STATE/server.env" ] || echo PAYSAGA_DOMAIN=a.example > "$PAYSAGA_STATE/server.env"; } ;;
         run*" --step load") [ -e data ] && [ ! -s data ] && cp backup data ;;
     esac
 }

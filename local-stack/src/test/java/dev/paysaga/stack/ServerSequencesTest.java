@@ -88,6 +88,10 @@ class ServerSequencesTest {
         paysaga(DELETE);
         assertThat(paysaga("restore --build").code).as("%s", history).isZero();
         assertRuns("third");
+
+        pull("on-a-new-server");
+        shell("rm -r .paysaga engine/{data,images/*,containers/*} && echo passphrase | ./paysaga restore");
+        assertRuns("on-a-new-server");
     }
 
     static IntStream seeds() {
