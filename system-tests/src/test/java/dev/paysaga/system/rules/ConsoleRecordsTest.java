@@ -111,6 +111,7 @@ final class ConsoleRecordsTest {
             response("ParkedEventItem$Page", service, "get /v1/parked-events");
         }
         response("ApiKeyItem$Page", "order", "get /v1/api-keys");
+        response("KeyJobs$KeyPage", "order", "get /v1/api-keys");
         response("ApiKeyPages$Created", "order", "post /v1/api-keys");
         response("StockItem$Page", "inventory", "get /v1/merchants/{merchantId}/stock");
         response("Progress$Provider", "account", "post /v1/provider-accounts");
@@ -219,7 +220,7 @@ final class ConsoleRecordsTest {
                         sections.get("cardPayments")
                                 .with("snapshot", record(classes, "account", "Snapshot"))
                                 .with("review", record(classes, "account", "Card$FraudReview")));
-        Stream.of("OrderRows", "AccountRows", "ProviderPage$Providers", "SystemReader$Backlog")
+        Stream.of("OrderRows", "AccountRows", "ProviderPage$Providers", "KeyJobs$Providers", "SystemReader$Backlog")
                 .forEach(record -> source(record, statement));
     }
 
