@@ -72,7 +72,8 @@ final class PaymentOperations implements Operations {
                                 subject.outTradeNo(),
                                 subject.currency(),
                                 subject.amount(),
-                                subject.cause())));
+                                subject.cause(),
+                                subject.reference())));
     }
 
     @Override

@@ -54,7 +54,8 @@ public enum WorkOrderKind {
     MISSING_AFTER_RECOVERY(null, "A restored order used a deposit or receipt that was lost", WRITE_OFF),
     EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF),
     PROVIDER_KEY_REJECTED("console", "The provider rejects a merchant's key, so its card payments fail", WRITE_OFF),
-    API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF);
+    API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF),
+    PAID_TWICE("order", "A reference may have been paid twice", WRITE_OFF);
 
     private final @Nullable String service;
     private final String meaning;

@@ -97,7 +97,7 @@ public final class Reactions {
                 Kind.OrderPaid,
                 null,
                 paid.getNotifyUrl(),
-                with(paid.getMetadata(), paid.getPayerBalance(), data));
+                with(paid.getReference(), paid.getMetadata(), paid.getPayerBalance(), data));
     }
 
     public static Notification on(OrderClosed closed) {
@@ -111,7 +111,7 @@ public final class Reactions {
                 Kind.OrderClosed,
                 null,
                 closed.getNotifyUrl(),
-                with(closed.getMetadata(), closed.getPayerBalance(), data));
+                with(closed.getReference(), closed.getMetadata(), closed.getPayerBalance(), data));
     }
 
     public static Notification on(OrderRefunded refunded) {
@@ -124,7 +124,7 @@ public final class Reactions {
                 Kind.OrderRefunded,
                 refunded.getRefundNo(),
                 refunded.getNotifyUrl(),
-                with(refunded.getMetadata(), refunded.getPayerBalance(), data));
+                with(refunded.getReference(), refunded.getMetadata(), refunded.getPayerBalance(), data));
     }
 
     public static Notification on(OrderRefundFailed failed) {
@@ -139,7 +139,7 @@ public final class Reactions {
                 Kind.OrderRefundFailed,
                 failed.getRefundNo(),
                 failed.getNotifyUrl(),
-                with(failed.getMetadata(), failed.getPayerBalance(), data));
+                with(failed.getReference(), failed.getMetadata(), failed.getPayerBalance(), data));
     }
 
     public static Notification on(OrderProcessing processing) {
@@ -150,7 +150,11 @@ public final class Reactions {
                 Kind.OrderProcessing,
                 null,
                 processing.getNotifyUrl(),
-                with(processing.getMetadata(), NOTHING_TAKEN, money(processing.getCurrency(), processing.getAmount())));
+                with(
+                        processing.getReference(),
+                        processing.getMetadata(),
+                        NOTHING_TAKEN,
+                        money(processing.getCurrency(), processing.getAmount())));
     }
 
     public static Notification on(OrderAuthorized held) {
@@ -165,7 +169,7 @@ public final class Reactions {
                 Kind.OrderAuthorized,
                 null,
                 held.getNotifyUrl(),
-                with(held.getMetadata(), NOTHING_TAKEN, data));
+                with(held.getReference(), held.getMetadata(), NOTHING_TAKEN, data));
     }
 
     public static Notification on(OrderCaptureFailed failed) {
@@ -179,7 +183,7 @@ public final class Reactions {
                 Kind.OrderCaptureFailed,
                 failed.getCaptureNo(),
                 failed.getNotifyUrl(),
-                with(failed.getMetadata(), NOTHING_TAKEN, data));
+                with(failed.getReference(), failed.getMetadata(), NOTHING_TAKEN, data));
     }
 
     public static Notification on(OrderDisputed dispute) {
@@ -197,7 +201,7 @@ public final class Reactions {
                 Kind.OrderDisputed,
                 dispute.getDisputeId() + "/" + dispute.getVersion(),
                 dispute.getNotifyUrl(),
-                with(dispute.getMetadata(), dispute.getPayerBalance(), data));
+                with(dispute.getReference(), dispute.getMetadata(), dispute.getPayerBalance(), data));
     }
 
     public static Notification on(OrderReviewed review) {
@@ -213,7 +217,7 @@ public final class Reactions {
                 Kind.OrderReviewed,
                 review.getReviewId() + "/" + review.getVersion(),
                 review.getNotifyUrl(),
-                with(review.getMetadata(), review.getPayerBalance(), data));
+                with(review.getReference(), review.getMetadata(), review.getPayerBalance(), data));
     }
 
     public static Notification on(OrderBalanceChanged changed) {
@@ -224,12 +228,20 @@ public final class Reactions {
                 Kind.OrderBalanceChanged,
                 String.valueOf(changed.getVersion()),
                 changed.getNotifyUrl(),
-                with(changed.getMetadata(), changed.getPayerBalance(), Map.of("currency", changed.getCurrency())));
+                with(
+                        changed.getReference(),
+                        changed.getMetadata(),
+                        changed.getPayerBalance(),
+                        Map.of("currency", changed.getCurrency())));
     }
 
     private static Map<String, Object> with(
-            @Nullable Map<String, String> metadata, @Nullable PayerBalance balance, Map<String, Object> data) {
+            @Nullable String reference,
+            @Nullable Map<String, String> metadata,
+            @Nullable PayerBalance balance,
+            Map<String, Object> data) {
         var all = new LinkedHashMap<>(data);
+        putIfKnown(all, "reference", reference);
         putIfKnown(all, "payerBalance", WebhookEvent.plain(balance));
         putIfKnown(all, "metadata", metadata);
         return all;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The content of a webhook.
  *
  * <pre>
- * type                  data besides orderId, outTradeNo, merchantId, payerBalance, metadata and sequence
+ * type                  data besides orderId, outTradeNo, reference, merchantId, payerBalance, metadata and sequence
  * order.paid            status, currency, amount; for cards atRisk, reviewStatus
  * order.closed          status, reason; with ALREADY_PAID paidOrderId
  * order.refunded        status, refundNo, currency, amount, refundedAmount
@@ -59,6 +59,7 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
         var data = new LinkedHashMap<String, @Nullable Object>();
         data.put("orderId", notification.orderId().toString());
         data.put("outTradeNo", notification.outTradeNo());
+        copy(notification, data, "reference");
         data.put("merchantId", notification.merchantId());
         switch (notification.kind()) {
             case OrderPaid -> {

@@ -45,16 +45,22 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
     /** As {@link #summary}, for chat tools: without free text that they would read as markup. */
     String forChat() {
         return type == WebhookType.WORK_ORDER_OPENED
-                ? workOrder(PLAIN.matcher(subject().value("outTradeNo")).matches())
+                ? workOrder(PLAIN.matcher(subject().orderName()).matches())
                 : summary();
     }
 
     /** One line. */
     public String summary() {
-        String number = value("outTradeNo");
+        String number = orderName();
         String sentence = switch (type) {
             case ORDER_PAID -> "Order " + number + " was paid" + warning();
-            case ORDER_CLOSED -> "Order " + number + " was canceled";
+            case ORDER_CLOSED ->
+                "Order " + number
+                        + switch (value("reason")) {
+                            case "PAID_ANOTHER_WAY" -> " was paid in another way";
+                            case "REPLACED", "ALREADY_PAID" -> ": one attempt to pay was canceled";
+                            default -> " was canceled";
+                        };
             case ORDER_REFUNDED -> "Refund %s for order %s was completed".formatted(value("refundNo"), number);
             case ORDER_REFUND_FAILED -> "Refund %s for order %s failed".formatted(value("refundNo"), number);
             case ORDER_PROCESSING -> "The payment for order " + number + " is processing (not paid, do not ship)";
@@ -79,7 +85,7 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
 
     /** Leads with the order's number and the amount, as far as they are known. */
     private String workOrder(boolean withNumber) {
-        String number = withNumber ? subject().value("outTradeNo") : "";
+        String number = withNumber ? subject().orderName() : "";
         String amount = subject().value("amount").isEmpty()
                 ? value("amount")
                 : subject().value("amount");
@@ -90,6 +96,10 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
                 ? kind.meaning()
                 : "A work order needs attention";
         return lead.isEmpty() ? what : lead + ": " + what;
+    }
+
+    private String orderName() {
+        return value("reference").isEmpty() ? value("outTradeNo") : value("reference");
     }
 
     /** Only a debt is worth a line. */

@@ -131,11 +131,11 @@ public final class NotificationStore {
             int limit) {
         return jdbc.query(
                 "select " + COLUMNS + """
-                  from notifications n
-                 where merchant_id = ? and kind = any(?) and recorded_at >= ?::timestamptz
-                   and (?::timestamptz is null or recorded_at < ?::timestamptz)
-                   and not exists (select from webhook_deliveries d
-                                    where d.endpoint_id = ? and d.notification_id = n.notification_id)
+                  from (select * from notifications
+                         where merchant_id = ? and kind = any(?) and recorded_at >= ?::timestamptz
+                           and recorded_at < coalesce(?::timestamptz, 'infinity') offset 0) n
+                 where (select true from webhook_deliveries d
+                         where d.endpoint_id = ? and d.notification_id = n.notification_id limit 1) is null
                  order by seq
                  limit ?
                 """,
@@ -143,7 +143,6 @@ public final class NotificationStore {
                 merchantId,
                 kinds.stream().map(Kind::name).toArray(String[]::new),
                 text(since),
-                text(until),
                 text(until),
                 endpointId,
                 limit);

@@ -53,13 +53,26 @@ public interface Operations {
      * @param outTradeNo the order's number, by which staff know it
      * @param amount the amount in question, in minor units; it need not be in suspense
      * @param cause tells the cases of one kind apart
+     * @param reference what the order pays, such as an invoice
      */
     record Subject(
             @Nullable UUID orderId,
             @Nullable String outTradeNo,
             @Nullable String currency,
             @Nullable Long amount,
-            @Nullable String cause) {}
+            @Nullable String cause,
+            @Nullable String reference) {
+
+        /** Without a reference. */
+        public Subject(
+                @Nullable UUID orderId,
+                @Nullable String outTradeNo,
+                @Nullable String currency,
+                @Nullable Long amount,
+                @Nullable String cause) {
+            this(orderId, outTradeNo, currency, amount, cause, null);
+        }
+    }
 
     /**
      * A person's decision about a work order.

@@ -47,14 +47,15 @@ public final class WorkOrders {
             insert into work_order_subjects ({columns}) select * from unnest({arrays})
             on conflict (work_order_id) do update
             set order_id = excluded.order_id, out_trade_no = excluded.out_trade_no, currency = excluded.currency,
-                amount = excluded.amount, cause = excluded.cause
+                amount = excluded.amount, cause = excluded.cause, reference = excluded.reference
             """)
             .uuid("work_order_id", Entry::getKey)
             .uuid("order_id", row -> row.getValue().orderId())
             .text("out_trade_no", row -> row.getValue().outTradeNo())
             .text("currency", row -> row.getValue().currency())
             .bigint("amount", row -> row.getValue().amount())
-            .text("cause", row -> row.getValue().cause());
+            .text("cause", row -> row.getValue().cause())
+            .text("reference", row -> row.getValue().reference());
 
     private static final String REOPEN = """
             update work_orders w
@@ -154,7 +155,8 @@ public final class WorkOrders {
                                     row.getString("out_trade_no"),
                                     row.getString("currency"),
                                     row.getObject("amount", Long.class),
-                                    row.getString("cause")));
+                                    row.getString("cause"),
+                                    row.getString("reference")));
                 },
                 (Object) ids.toArray(UUID[]::new));
         return found;

@@ -1,0 +1,1 @@
+alter table work_order_subjects add column reference text;
