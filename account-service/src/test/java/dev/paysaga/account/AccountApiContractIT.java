@@ -81,6 +81,7 @@ class AccountApiContractIT extends AccountTestBase {
                         // ProviderSetupIT sends bad input to this.
                         "/v1/merchants/{merchantId}/accounts",
                         // CheckoutPaymentsIT sends bad input to these.
+                        "/v1/payer-erasures",
                         "/v1/payer-searches",
                         "/v1/payments/{orderId}/erasures",
                         // ProviderAccountsIT sends bad input to these.
@@ -90,6 +91,9 @@ class AccountApiContractIT extends AccountTestBase {
                         "/v1/provider-accounts/{providerAccountId}/secrets",
                         "/v1/provider-accounts/{providerAccountId}/webhook-endpoint",
                         "/v1/provider-callbacks/{providerAccountId}",
+                        // LineDecisionsIT sends bad input to these.
+                        "/v1/statement-lines/{lineId}/other-money",
+                        "/v1/statement-lines/{lineId}/suspension",
                         // StatementImportsIT sends bad input to these.
                         "/v1/statement-sources",
                         "/v1/statement-sources/{name}/changes",

@@ -22,7 +22,7 @@ class CardStatement {
                        jsonb_exists(card -> 'facts', %s) as canceled, card -> 'snapshot' as snapshot,
                        card -> 'review' as review,
                        case when card ->> 'processingSince' is not null and card -> 'options' ->> 'anyMethod' = 'true'
-                                 or exists (select from payment_payers y where y.order_id = c.order_id and y.method like '%%\\_debit')
+                                 or (select y.method like '%%\\_debit' from payment_payers y where y.order_id = c.order_id)
                             then (select min(created_at) from transfers t where t.order_id = c.order_id) + %d * interval '1 second'
                        end as refund_safe_at
                 from card_payments c
@@ -58,7 +58,8 @@ class CardStatement {
         return new StatementSection("providerAttention", """
                 select a.kind, order_id, p.merchant_id, p.currency, coalesce(a.amount, p.amount) as amount, a.at, a.detail,
                        a.status, (select substr(c.card ->> 'description', %2$d) from card_payments c
-                                  where c.order_id = a.order_id) as order_no
+                                  where c.order_id = a.order_id) as order_no,
+                       (select reference from payment_references r where r.order_id = a.order_id) as reference
                 from ((select 'UNKNOWN_CALL' as kind, order_id, nullif(amount, 0) as amount, first_sent_at as at,
                               concat_ws(' ', kind, nullif(number, ''), detail) as detail, null as status
                        from provider_calls where open and state = %1$s order by 4 limit 200)

@@ -7,11 +7,9 @@ import dev.paysaga.account.payment.domain.Terms;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.shared.Owner;
-import dev.paysaga.account.shared.Scopes;
 import dev.paysaga.saga.Names;
 import dev.paysaga.saga.openapi.ApiOperation;
 import dev.paysaga.saga.web.Caller;
-import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +21,6 @@ import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -35,8 +32,6 @@ class PaymentApi {
     /** A shop's key needs no access to wallets in order to see the payments of its orders. */
     private static final String MAY_READ =
             "hasAnyAuthority('SCOPE_accounts:read', 'SCOPE_orders:read', 'SCOPE_ops', 'SCOPE_ops:read')";
-
-    private static final int PAYER_ORDERS = 100;
 
     private final PaymentStore store;
     private final CardStore cards;
@@ -92,29 +87,6 @@ class PaymentApi {
     }
 
     record PayerErasure(UUID orderId, Instant erasedAt) {}
-
-    /** A POST, so that the address is in no URL. */
-    @PostMapping("/v1/payer-searches")
-    @ApiOperation(value = "Finds the newest 100 orders of a payer by e-mail address", idempotencyKey = false)
-    @PreAuthorize(Scopes.OPS_READ)
-    PayerOrders searchPayer(@RequestBody PayerSearch search) {
-        String email = search.email() == null ? "" : Names.normalized(search.email());
-        if (email.isEmpty()) {
-            throw new InvalidRequest("email", "is required");
-        }
-        return new PayerOrders(payers.ordersOf(email, PAYER_ORDERS));
-    }
-
-    record PayerSearch(@Nullable String email) {
-
-        /** Without the address: Spring MVC logs requests at the level DEBUG. */
-        @Override
-        public String toString() {
-            return "PayerSearch";
-        }
-    }
-
-    record PayerOrders(List<UUID> orderIds) {}
 
     private PaymentView withPayer(Payment payment, Caller caller) {
         return PaymentView.of(payment, payment.card() == null ? null : payers.find(payment.orderId()), caller);

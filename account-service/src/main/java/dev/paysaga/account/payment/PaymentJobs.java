@@ -3,11 +3,13 @@ package dev.paysaga.account.payment;
 import dev.paysaga.account.shared.AccountProperties;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.inbox.Lane;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.function.IntUnaryOperator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The jobs about refunds and holds. They use the connections of the compensations, which requests and forward events cannot exhaust. */
+/** The jobs about payments. Those about refunds and holds use the connections of the compensations, which requests and forward events cannot exhaust. */
 @Configuration(proxyBeanMethods = false)
 public final class PaymentJobs {
 
@@ -21,6 +23,16 @@ public final class PaymentJobs {
     @Bean
     static PeriodicTask overdueHoldsTask(OverdueHolds holds, AccountProperties properties) {
         return PeriodicTask.polling("overdue-holds", properties.holdPoll(), () -> drain(holds::openWorkOrders));
+    }
+
+    @Bean
+    static PeriodicTask payerRetentionTask(PaymentPayers payers, AccountProperties properties) {
+        return PeriodicTask.polling("payer-retention", Duration.ofHours(1), () -> {
+            if (properties.payerRetention() instanceof Duration kept) {
+                PeriodicTask.drain(
+                        BATCH_SIZE, limit -> payers.eraseBefore(Instant.now().minus(kept), limit));
+            }
+        });
     }
 
     /** One job at a time, so that the other connections remain for compensating events. */

@@ -29,6 +29,9 @@ public final class PaymentPayers {
             .text("last4", row -> storable(row.getValue().last4()))
             .text("email", row -> storable(row.getValue().email()));
 
+    private static final String ERASE =
+            "update payment_payers y set method = null, brand = null, last4 = null, email = null, erased_at = now(), erased_by = :actor where ";
+
     private final JdbcClient jdbc;
 
     PaymentPayers(JdbcClient jdbc) {
@@ -59,6 +62,40 @@ public final class PaymentPayers {
                 .params(email, limit)
                 .query((row, number) -> row.getObject(1, UUID.class))
                 .list();
+    }
+
+    long count(String email) {
+        return jdbc.sql("select count(*) from payment_payers where left(lower(email), 254) = lower(?)")
+                .param(email)
+                .query(Long.class)
+                .single();
+    }
+
+    /**
+     * @param merchantId null for all merchants
+     * @return the number of payments that had this address
+     */
+    int eraseAll(String email, @Nullable String merchantId, String actor) {
+        return jdbc.sql(ERASE + """
+                left(lower(email), 254) = lower(:email)
+                and (:merchant::text is null or :merchant = (select merchant_id from payments p where p.order_id = y.order_id))
+                """)
+                .param("actor", actor)
+                .param("email", email)
+                .param("merchant", merchantId)
+                .update();
+    }
+
+    /** Erases the payers of orders that were placed before this time, which their ids begin with. */
+    public int eraseBefore(Instant end, int limit) {
+        return jdbc.sql(ERASE + """
+                order_id = any(array(select order_id from payment_payers where erased_at is null and order_id < :end
+                                     order by order_id limit :limit for update skip locked))
+                """)
+                .param("actor", "retention")
+                .param("end", new UUID(Math.max(0, end.toEpochMilli()) << 16, 0))
+                .param("limit", limit)
+                .update();
     }
 
     /** @return the time of the first erasure */

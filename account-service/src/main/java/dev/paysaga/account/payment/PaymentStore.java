@@ -39,7 +39,7 @@ final class PaymentStore {
 
     private static final String PAYMENT = """
             select order_id, merchant_id, payer_account, merchant_account, currency, amount, state, reason, overdue,
-                   version, card, order_no
+                   version, card, order_no, order_reference
             from payments
             """;
 
@@ -82,6 +82,7 @@ final class PaymentStore {
             .bigint("refunded_amount", Payment::refundedAmount)
             .integer("version", Payment::version)
             .text("order_no", payment -> terms(payment, Terms::orderNo))
+            .text("order_reference", payment -> terms(payment, Terms::reference))
             .bool("card", payment -> payment.card() != null);
 
     private static final BatchStatement<ChangedPayment> UPDATE = new BatchStatement<ChangedPayment>("""
@@ -233,7 +234,8 @@ final class PaymentStore {
                                 row.getString("merchant_account"),
                                 row.getString("currency"),
                                 row.getLong("amount"),
-                                row.getString("order_no")),
+                                row.getString("order_no"),
+                                row.getString("order_reference")),
                 row.getString("reason"),
                 List.of(),
                 row.getInt("version"));

@@ -7,6 +7,7 @@ import dev.paysaga.statements.Line;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,17 @@ public interface PaymentProvider {
      * @param page null, or {@link LinePage#next()} of the previous page
      */
     LinePage transactions(String currency, ZonedDateTime since, @Nullable String page) throws ProviderFailure;
+
+    /**
+     * Finds the payment of a refund's or dispute's line, at any age. Without it, a change that {@link #changes} no longer lists goes to suspense.
+     *
+     * @param reference the id of the refund or dispute; null if the statement lacks it
+     * @return ids of the payment, as in {@link Hint#references}; empty if the provider has no such transaction
+     */
+    default Set<String> paymentOf(Line.Kind kind, String transactionId, @Nullable String reference)
+            throws ProviderFailure {
+        return Set.of();
+    }
 
     /** @throws ProviderFailure if the adapter cannot manage them */
     default CallbackEndpoints callbackEndpoints() throws ProviderFailure {

@@ -25,7 +25,9 @@ record AccountLine(
         @Nullable String refundNo,
         @Nullable String providerRef,
         @Nullable UUID workOrderId,
-        @Nullable LocalDate bookingDate) {
+        @Nullable LocalDate bookingDate,
+        @Nullable String reference,
+        @Nullable String outTradeNo) {
 
     static AccountLine of(Entry entry, String accountKey, BigInteger balanceBefore) {
         String other = entry.counterpartyOf(accountKey);
@@ -42,6 +44,8 @@ record AccountLine(
                 entry.refundNo(),
                 entry.providerRef(),
                 entry.workOrderId(),
-                entry.bookingDate());
+                entry.bookingDate(),
+                entry.reference(),
+                entry.outTradeNo());
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvJournal implements Report<ChartOfAccounts> {
 
     private static final Object[] COLUMNS =
-            "date,kind,debit,credit,amount,currency,order,refund,provider reference,work order,line,booking date,time,transfer"
+            "date,kind,debit,credit,amount,currency,order,refund,provider reference,work order,line,booking date,time,transfer,reference,order number"
                     .split(",", -1);
 
     private final ReportPeriod period;
@@ -61,7 +61,9 @@ final class CsvJournal implements Report<ChartOfAccounts> {
                 entry.lineId(),
                 entry.bookingDate(),
                 entry.createdAt(),
-                entry.transferId()));
+                entry.transferId(),
+                entry.reference(),
+                entry.outTradeNo()));
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvStatement implements Report<Balances> {
 
     private static final Object[] COLUMNS =
-            "date,kind,amount,balance,currency,counterparty,order,refund,provider reference,booking date,time,transfer"
+            "date,kind,amount,balance,currency,counterparty,order,refund,provider reference,booking date,time,transfer,reference,order number"
                     .split(",", -1);
 
     private final Account account;
@@ -62,7 +62,9 @@ final class CsvStatement implements Report<Balances> {
                 line.providerRef(),
                 line.bookingDate(),
                 line.createdAt(),
-                line.transferId()));
+                line.transferId(),
+                line.reference(),
+                line.outTradeNo()));
     }
 
     @Override

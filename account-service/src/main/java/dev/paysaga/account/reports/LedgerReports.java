@@ -41,15 +41,20 @@ final class LedgerReports {
 
     private static final String OF_ACCOUNT = "(debit_account = :key or credit_account = :key)";
 
+    /** The reference and number of the order of an entry {@code t}. */
+    private static final String ORDER_NAMES = """
+            (select reference from payment_references r where r.order_id = t.order_id) as reference,
+            (select order_no from payments p where p.order_id = t.order_id) as order_no""";
+
     private static final String ENTRIES = """
-            select t.*, %s as refund,
+            select t.*, %s, %s as refund,
                    case when t.line_id is not null
                         then coalesce((select l.booking_date from statement_lines l where l.line_id = t.line_id),
                                       (select l.booking_date from reversed_lines l where l.line_id = t.line_id)) end as booking_date
               from transfers t
              where created_at >= :from and created_at < :to and kind not in %s and %%s
              order by created_at, seq limit :limit
-            """.formatted(SqlConstants.REFUND_NO, KINDS_WITHOUT_MOVEMENT);
+            """.formatted(ORDER_NAMES, SqlConstants.REFUND_NO, KINDS_WITHOUT_MOVEMENT);
 
     private static final String LATER_GAINS = """
             select coalesce(sum(gain), 0) as since_from, coalesce(sum(gain) filter (where created_at >= :to), 0) as since_to
@@ -58,8 +63,8 @@ final class LedgerReports {
             """.formatted(KINDS_WITHOUT_MOVEMENT, OF_ACCOUNT);
 
     private static final String BOOKED_ENTRIES = BookingDates.JOURNAL
-            + "select *, %s as refund from entries where day < :end order by day, created_at, seq, transfer_id, kind"
-                    .formatted(SqlConstants.REFUND_NO);
+            + "select *, %s, %s as refund from entries t where day < :end order by day, created_at, seq, transfer_id, kind"
+                    .formatted(ORDER_NAMES, SqlConstants.REFUND_NO);
 
     /** Continues a {@code with} that defines the entries {@code moved} since the start, and accounts' {@code regrouped} gains. */
     private static final String CHART = """
@@ -249,6 +254,8 @@ final class LedgerReports {
                 row.getObject("work_order_id", UUID.class),
                 row.getObject("line_id", UUID.class),
                 row.getObject("booking_date", LocalDate.class),
-                row.getObject("created_at", OffsetDateTime.class).toInstant());
+                row.getObject("created_at", OffsetDateTime.class).toInstant(),
+                row.getString("reference"),
+                row.getString("order_no"));
     }
 }

@@ -2,140 +2,106 @@ package dev.paysaga.account.settlement;
 
 import static dev.paysaga.account.ledger.SqlConstants.text;
 
+import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
-import dev.paysaga.account.settlement.domain.AssignedLine;
+import dev.paysaga.account.payment.domain.Card;
+import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.settlement.domain.Assignment;
-import dev.paysaga.account.settlement.domain.Assignment.Shortfall;
-import dev.paysaga.account.settlement.domain.Assignment.Unconfirmed;
-import dev.paysaga.account.settlement.domain.Source;
-import dev.paysaga.account.settlement.domain.StatementLine.Status;
-import dev.paysaga.account.suspense.SuspendedLines;
-import dev.paysaga.statements.Line;
+import dev.paysaga.account.settlement.domain.InvoiceState;
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.saga.Coded;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the open transfers that an unmatched line can be, by its amount or the number that it names, and guards the assignment of lines. */
+/** Finds what a line can be: open transfers, debts that staff may have paid, and invoices. It decides nothing. */
 @Component
-final class CandidateStore implements SuspendedLines {
+final class CandidateStore {
 
-    private static final int MAX_CANDIDATES = 20;
+    /** A reference that several merchants use counts once for each. */
+    private static final int MOST_INVOICES = 100;
 
-    /** The excess of a matched line can be a further deposit. */
-    private static final String LINE = """
-            with line as (
-                select case when l.match_id is null then l.gross else l.suspended end as gross, l.booking_date, s.*
-                from statement_lines l join statement_sources s on s.name = l.source
-                where l.line_id = :line and l.status in %s
-                  and (l.match_id is null or s.provider_account_id is null and sign(l.suspended) = sign(l.gross))
-            )
-            """.formatted("(%s, %s)".formatted(text(Status.OPEN), text(Status.SUSPENDED)));
-
-    /** A card transfer after the line's date only awaits a later statement. */
-    private static final String OPEN = """
-            select * from (
-                select e.transfer_id, e.kind, e.reference, e.amount, e.expected_on as date, abs(e.expected_on - l.booking_date) as days,
-                       e.amount = l.gross as equal,
-                       (select case e.account_key when t.debit_account then t.credit_account else t.debit_account end
-                        from transfers t where t.transfer_id = e.transfer_id) as account
-                from line l join expected_transfers e on e.match_id is null and e.currency = l.currency
-                     and (e.amount = l.gross or e.lookup_length is not null and sign(e.amount) = sign(l.gross))
-                where e.account_key = l.account_key and e.expected_on <= l.booking_date
-                   or e.source is null and l.provider_account_id is null
-                   or e.account_key in (select transit_account from statement_sources where pays_to = l.name)) open
-            """;
-
-    /** Deposits and withdrawals that {@link LedgerScan} has yet to record. */
-    private static final String RECENT = """
-            select t.transfer_id from line l, transfers t
-            where (t.credit_account = :account and t.kind = %s and t.amount = l.gross
-                   or t.debit_account = :account and t.kind = %s and t.amount = -l.gross)
-              and t.tx >= (select upto from source_progress where source = l.name) and t.created_at >= l.starts_at
-              and l.provider_account_id is null and not l.retired
-              and (l.merchant_id is null or starts_with(:account, l.merchant_id || '/'))
-              and (select true from expected_transfers e where e.transfer_id = t.transfer_id) is null
-            """.formatted(text(Transfer.Kind.DEPOSIT), text(Transfer.Kind.WITHDRAWAL));
-
-    /** The account's deposits and withdrawals that await a line, whose line fell short, or that {@link LedgerScan} has yet to record. */
-    private static final String UNCONFIRMED = """
-            with source as (select s.* from statement_lines l join statement_sources s on s.name = l.source
-                            where l.line_id = :line and s.provider_account_id is null and not s.retired)
-            select * from (
-                select e.transfer_id, e.reference as number, e.amount as missing, 'UNMATCHED' as shortfall
-                from source s, expected_transfers e where e.match_id is null and e.lookup_length is not null and e.currency = s.currency
-                union all
-                select e.transfer_id, e.reference, -w.amount, case m.status when %1$s then 'IN_SUSPENSE' else 'WRITTEN_OFF' end
-                from source s, statement_lines m join expected_transfers e using (match_id) join work_orders w on w.id = m.work_order_id
-                where (m.status = %1$s or m.status = %2$s) and m.line_id <> :line and e.lookup_length is not null and sign(w.amount) = -sign(e.amount)
-                  and not exists (select from transfers t where t.work_order_id = w.id and :account in (t.debit_account, t.credit_account))
-            ) e where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = e.transfer_id)
-            union all
-            select t.transfer_id, coalesce(w.withdrawal_no, d.deposit_no), case t.kind when %3$s then t.amount else -t.amount end, 'UNMATCHED'
-            from source s
-            join transfers t on (t.credit_account = :account and t.kind = %3$s or t.debit_account = :account and t.kind = %4$s)
-                 and t.tx >= (select upto from source_progress where source = s.name) and t.created_at >= s.starts_at
-            left join withdrawals w using (transfer_id)
-            left join deposits d on t.kind = %3$s and d.deposited_at = t.created_at and d.merchant_id || '/' || d.account_id = :account
-            where coalesce(w.withdrawal_no, d.deposit_no) is not null and (s.merchant_id is null or starts_with(:account, s.merchant_id || '/'))
-              and (select true from expected_transfers e where e.transfer_id = t.transfer_id) is null
-            """.formatted(
-            text(Status.SUSPENDED), text(Status.RESOLVED), text(Transfer.Kind.DEPOSIT), text(Transfer.Kind.WITHDRAWAL));
-
-    /** The account's deposits and withdrawals that an operator has matched with other lines, with the text of those. */
-    private static final String MATCHED_BY_HAND = """
-            select e.transfer_id, e.reference, e.amount, (
-                       select coalesce(string_agg(concat_ws(' | ', l.provider_ref, d.reference, d.text), ' | '), '')
-                       from statement_lines l left join line_details d using (line_id) where l.match_id = m.match_id)
-            from manual_matches m join expected_transfers e using (match_id)
-            where e.lookup_length is not null and m.match_id is distinct from (select match_id from statement_lines where line_id = :line)
-              and (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = e.transfer_id)
-            """;
-
-    /** Whether the line is a provider's, and news that it had at the line's import may still be missing. */
-    private static final String PROVIDER_UNASKED = """
-            select exists (
-                select from statement_lines l join statement_sources s on s.name = l.source join provider_accounts a using (provider_account_id)
-                where l.line_id = :line and l.match_id is null and starts_with(:account, a.merchant_id || '/')
-                  and (a.changes_at < l.imported_at and a.last_error_at > a.changes_at or exists (
-                       select from card_payments p
-                       where p.provider_account_id = a.provider_account_id and due_at is not null and (due_at <= now() or retries > 0)
-                         and shown > 0 and inquired_at < l.imported_at)))
+    /** Starts a query with the line {@code l} and its source. */
+    static final String LINE = """
+            with l as (select l.booking_date, l.match_id, l.imported_at, s.*
+                       from statement_lines l join statement_sources s on s.name = l.source where l.line_id = :line)
             """;
 
     /**
-     * A card transfer of the account whose money can be this line of another source: one that has bypassed its provider's balance, or that
-     * its provider has yet to state. PayPal converts and pays out sums, so a line that can be its own needs no equal amount.
+     * Makes candidates of the rows {@code e}. A payment elsewhere leaves suspense, but its account is the one whose money went there.
      */
-    private static final String HELD_ELSEWHERE = """
-            with line as (
-                select l.suspended, s.type = %s as of_provider, concat_ws(' ', s.name, d.reference, d.text, d.counterparty) ~* 'pay ?pal' as of_paypal
-                from statement_lines l join statement_sources s on s.name = l.source left join line_details d using (line_id)
-                where l.line_id = :line and l.match_id is null and s.provider_account_id is null
-            )
-            select transfer_id from (
-                select e.transfer_id from line l, statement_lines z join expected_transfers e using (match_id)
-                where z.gross = 0 and (e.amount = l.suspended or z.kind = %s and (l.of_provider or l.of_paypal)) and e.source = z.source
-                union all
-                select e.transfer_id from line l, expected_transfers e
-                where (l.of_provider or l.of_paypal) and e.match_id is null and e.amount = l.suspended and e.source is not null
-            ) e where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = e.transfer_id) limit 1
-            """.formatted(text(Source.Type.PROVIDER), text(Line.Kind.CHARGE));
+    private static final String DESCRIBED =
+            """
+            select e.transfer_id, t.kind, e.reference, e.amount, e.date, t.order_id,
+                   coalesce((select reference from payment_references r where r.order_id = t.order_id), p.order_no) as order_name,
+                   coalesce(case when t.kind = %s then coalesce(
+                                (select case when starts_with(a.debit_account, '%s') then a.credit_account else a.debit_account end
+                                 from transfers a where a.work_order_id = t.work_order_id and a.kind = %s), p.merchant_account) end,
+                            case e.account_key when t.debit_account then t.credit_account else t.debit_account end) as account
+            from e cross join lateral (select * from transfers where transfer_id = e.transfer_id limit 1) t
+            left join lateral (select * from payments where order_id = t.order_id limit 1) p on true
+            """.formatted(text(Transfer.Kind.PAY_OUT), Account.suspense(""), text(Transfer.Kind.ADJUSTMENT));
 
-    private static final String ASSIGNED = """
-            select l.line_id, concat_ws(' | ', d.reference, d.text) as text
-            from statement_lines l join line_details d using (line_id)
-            where l.status = %s and (l.assigned_to = :account or l.assigned_to is null)
-              and (select :account = case when :gain > 0 then t.credit_account else t.debit_account end from transfers t
-                   where t.work_order_id = l.work_order_id and t.kind <> %s)
-            """.formatted(text(Status.RESOLVED), text(Transfer.Kind.ADJUSTMENT));
+    /** Card transfers and payouts are many, so only those of the line's amount are read. A later card transfer awaits a later statement. */
+    private static final String OPEN =
+            LINE + """
+            , e as (
+                select e.transfer_id, e.account_key, e.reference, e.amount, e.expected_on as date
+                from l join expected_transfers e on e.match_id is null and e.currency = l.currency
+                where e.source is null and l.provider_account_id is null
+                   or e.amount = :amount and (e.account_key = l.account_key and e.expected_on <= l.booking_date
+                                              or e.account_key in (select transit_account from statement_sources where pays_to = l.name))
+            )
+            """ + DESCRIBED + "order by abs(e.date - (select booking_date from l)), e.transfer_id";
+
+    /** The transfers to and from outside that {@link LedgerScan} has yet to record. */
+    private static final String UNSCANNED = LINE + """
+            , e as (
+                select t.transfer_id, k.outside as account_key, t.gain as amount, t.created_at::date as date, coalesce(w.withdrawal_no, d.deposit_no) as reference
+                from l cross join lateral (select '%s' || l.currency as outside, upto from source_progress where source = l.name) k
+                cross join lateral (select *, amount as gain from transfers where debit_account = k.outside and tx >= k.upto
+                                    union all
+                                    select *, -amount from transfers where credit_account = k.outside and tx >= k.upto offset 0) t
+                left join withdrawals w using (transfer_id)
+                left join deposits d on d.deposited_at = t.created_at and d.merchant_id || '/' || d.account_id = t.credit_account
+                where l.provider_account_id is null and not l.retired and t.line_id is null and t.created_at >= l.starts_at
+                  and (l.merchant_id is null or starts_with(:account, l.merchant_id || '/'))
+                  and (select true from expected_transfers e where e.transfer_id = t.transfer_id) is null
+            )
+            """.formatted(Account.external("")) + DESCRIBED;
+
+    private static final String DEBTS = LINE
+            + """
+            select w.id as work_order_id, coalesce(r.reference, s.out_trade_no) as order_name, -coalesce(s.amount, w.amount) as amount,
+                   p.merchant_account as account
+            from l, work_orders w join payments p on p.order_id = w.aggregate_id
+            left join work_order_subjects s on s.work_order_id = w.id left join payment_references r on r.order_id = p.order_id
+            where w.status = 'OPEN' and w.kind in (%s, %s, %s) and p.currency = l.currency and l.provider_account_id is null
+              and p.merchant_account is not null
+            order by w.opened_at
+            """.formatted(
+                            text(WorkOrderKind.REFUND_OWED),
+                            text(WorkOrderKind.REFUND_SUSPENDED),
+                            text(WorkOrderKind.CAPTURE_SUSPENDED));
+
+    /** The latest attempt of each reference. Only that one can be payable or paid. */
+    private static final String INVOICES = LINE
+            + """
+            select distinct on (r.reference, p.merchant_id) r.order_id, r.reference, p.amount, p.merchant_account as account, p.state,
+                   p.refunded_amount + (select coalesce(sum(case kind when %s then amount when %s then -amount end), 0)
+                                        from transfers t where t.order_id = p.order_id) as returned,
+                   (select jsonb_exists(card -> 'facts', %s) from card_payments c where c.order_id = p.order_id) as canceled
+            from l, payment_references r cross join lateral (select * from payments where order_id = r.order_id limit 1) p
+            where r.lookup = any(:lookups) and p.currency = l.currency and p.merchant_account is not null
+              and l.provider_account_id is null and coalesce(l.merchant_id = p.merchant_id, true)
+            order by r.reference, p.merchant_id, r.order_id desc
+            """.formatted(
+                    text(Transfer.Kind.CHARGEBACK), text(Transfer.Kind.CHARGEBACK_REVERSAL), text(Card.Fact.CANCELED));
 
     private final JdbcClient jdbc;
 
@@ -143,116 +109,78 @@ final class CandidateStore implements SuspendedLines {
         this.jdbc = jdbc;
     }
 
-    /** @param account the other account of the transfer, such as the wallet of a deposit */
+    /**
+     * @param account the one that has counted its money, such as the wallet of a deposit
+     * @param orderName the reference of its order, or else the order's number
+     */
     record Candidate(
-            UUID transferId, String kind, @Nullable String reference, long amount, LocalDate date, String account) {}
+            UUID transferId,
+            String kind,
+            @Nullable String reference,
+            long amount,
+            LocalDate date,
+            String account,
+            @Nullable UUID orderId,
+            @Nullable String orderName) {}
 
-    /** The 20 that are nearest to the line's date, but first those that it names. */
-    List<Candidate> of(UUID lineId) {
-        AssignedLine line = suspended(lineId).line();
-        Predicate<Candidate> named = transfer -> transfer.reference() instanceof String number && line.names(number);
-        var found = new ArrayList<Candidate>();
-        var mapper = new SimplePropertyRowMapper<>(Candidate.class);
-        jdbc.sql(LINE + OPEN + "order by days, transfer_id")
-                .param("line", lineId)
-                .query(row -> {
-                    Candidate transfer = mapper.mapRow(row, 0);
-                    if (row.getBoolean("equal") || named.test(transfer)) {
-                        found.add(transfer);
-                    }
-                });
-        return found.stream()
-                .sorted(Comparator.comparing(named.negate()::test))
-                .limit(MAX_CANDIDATES)
-                .toList();
+    /** @param amount of the line that would pay it */
+    record OpenDebt(UUID workOrderId, @Nullable String orderName, long amount, String account) {}
+
+    /** @param account the merchant's */
+    record Invoice(UUID orderId, String reference, long amount, String account, InvoiceState state) {}
+
+    /** Nearest to the line's date first. */
+    List<Candidate> open(Assignment of) {
+        return candidates(sql(OPEN, of).param("amount", of.amount()));
     }
 
-    List<Candidate> matched(UUID lineId) {
-        return jdbc.sql("""
-                select e.transfer_id, e.kind, e.reference, e.amount, e.expected_on as date,
-                       case e.account_key when t.debit_account then t.credit_account else t.debit_account end as account
-                from statement_lines l join expected_transfers e using (match_id) join transfers t using (transfer_id)
-                where l.line_id = ? order by e.expected_on, e.transfer_id limit ?
-                """)
-                .params(lineId, MAX_CANDIDATES)
-                .query(new SimplePropertyRowMapper<>(Candidate.class))
-                .list();
+    List<Candidate> unscanned(Assignment of, String account) {
+        return candidates(sql(UNSCANNED, of).param("account", account));
     }
 
-    private Assignment suspended(UUID lineId) {
-        return jdbc.sql("""
-                select concat_ws(' | ', l.provider_ref, d.reference, d.text), l.suspended
-                from statement_lines l left join line_details d using (line_id) where line_id = ?
-                """)
-                .param(lineId)
-                .query((row, number) -> new Assignment(new AssignedLine(lineId, row.getString(1)), row.getLong(2)))
-                .optional()
-                .orElseGet(() -> new Assignment(new AssignedLine(lineId, ""), 0));
+    List<Candidate> matched(Assignment of, int limit) {
+        return candidates(sql(LINE + """
+                , e as (select e.*, expected_on as date from l join expected_transfers e using (match_id) order by expected_on, transfer_id limit :limit)
+                """ + DESCRIBED + "order by e.date, e.transfer_id", of)
+                .param("limit", limit));
     }
 
-    @Override
-    public boolean wasAssigned(String account, String number, long gain) {
-        return jdbc
-                .sql(ASSIGNED)
-                .param("account", account)
-                .param("gain", gain)
-                .query(new SimplePropertyRowMapper<>(AssignedLine.class))
-                .list()
-                .stream()
-                .anyMatch(line -> line.names(number));
+    List<OpenDebt> debts(Assignment of) {
+        return of.amount() < 0
+                ? sql(DEBTS, of)
+                        .query(new SimplePropertyRowMapper<>(OpenDebt.class))
+                        .list()
+                : List.of();
     }
 
-    @Override
-    public Optional<String> objection(UUID lineId, String account) {
-        return sql(
-                        LINE + "select transfer_id from (" + OPEN
-                                + "where equal and account = :account) known union all " + RECENT + "limit 1",
-                        lineId,
-                        account)
-                .query(UUID.class)
-                .optional()
-                .map(transfer -> "transfer " + transfer
-                        + " has already posted this amount there, and awaits its line. Match the two instead.")
-                .or(() -> suspended(lineId).objection(unconfirmed(lineId, account)))
-                .or(() -> sql(HELD_ELSEWHERE, lineId, account)
-                        .query(UUID.class)
-                        .optional()
-                        .map(transfer -> "card payments whose money Stripe does not hold, such as transfer " + transfer
-                                + ", are already posted there. If this is their money, assign it again and leave the account empty."
-                                + " Otherwise record it as a deposit or withdrawal, and match the two."))
-                .or(() -> sql(PROVIDER_UNASKED, lineId, account)
-                                .query(Boolean.class)
-                                .single()
-                        ? Optional.of(
-                                "requests to the provider are failing or delayed, so this may belong to a payment that is still to be"
-                                        + " updated. Try again once they work.")
-                        : Optional.empty());
+    /** The invoices that a credit names, those of its amount first. */
+    List<Invoice> invoices(Assignment of) {
+        return of.amount() <= 0
+                ? List.of()
+                : sql(INVOICES, of)
+                        .param("lookups", of.line().lookups().toArray(String[]::new))
+                        .query((row, number) -> new Invoice(
+                                row.getObject("order_id", UUID.class),
+                                row.getString("reference"),
+                                row.getLong("amount"),
+                                row.getString("account"),
+                                InvoiceState.of(
+                                        Coded.of(Payment.Status.class, row.getInt("state")),
+                                        row.getLong("amount") - row.getLong("returned"),
+                                        row.getBoolean("canceled"))))
+                        .list()
+                        .stream()
+                        .filter(invoice -> of.line().names(invoice.reference()))
+                        .sorted(Comparator.comparing(invoice -> invoice.amount() != of.amount()))
+                        .limit(MOST_INVOICES)
+                        .toList();
     }
 
-    private List<Unconfirmed> unconfirmed(UUID lineId, String account) {
-        var found = new ArrayList<>(sql(UNCONFIRMED, lineId, account)
-                .query(new SimplePropertyRowMapper<>(Unconfirmed.class))
-                .list());
-        sql(MATCHED_BY_HAND, lineId, account).query(row -> {
-            if (!new AssignedLine(lineId, row.getString(4)).names(row.getString(2))) {
-                found.add(new Unconfirmed(
-                        row.getObject(1, UUID.class), row.getString(2), row.getLong(3), Shortfall.MATCHED_BY_HAND));
-            }
-        });
-        return found;
+    private JdbcClient.StatementSpec sql(String sql, Assignment of) {
+        return jdbc.sql(sql).param("line", of.line().lineId());
     }
 
-    private JdbcClient.StatementSpec sql(String sql, UUID lineId, String account) {
-        return jdbc.sql(sql).param("line", lineId).param("account", account);
-    }
-
-    @Override
-    public void resolve(UUID lineId) {
-        jdbc.sql("update statement_lines set status = ?, suspended = 0, due_at = null where line_id = ?")
-                .params(Status.RESOLVED.name(), lineId)
-                .update();
-        jdbc.sql("update line_details set closed_at = now() where line_id = ?")
-                .param(lineId)
-                .update();
+    private static List<Candidate> candidates(JdbcClient.StatementSpec query) {
+        return query.query(new SimplePropertyRowMapper<>(Candidate.class)).list();
     }
 }

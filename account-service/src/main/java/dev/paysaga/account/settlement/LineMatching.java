@@ -7,11 +7,14 @@ import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.account.settlement.domain.StatementLine;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -28,6 +31,7 @@ public final class LineMatching {
     private final LedgerScan scan;
     private final LineStore lines;
     private final MatchStore matches;
+    private final InquiryStore inquiries;
     private final BypassWorkOrders bypasses;
     private final SettlementProperties properties;
     private final TransactionOperations transaction;
@@ -38,6 +42,7 @@ public final class LineMatching {
             LedgerScan scan,
             LineStore lines,
             MatchStore matches,
+            InquiryStore inquiries,
             BypassWorkOrders bypasses,
             SettlementProperties properties,
             TransactionOperations transaction) {
@@ -45,6 +50,7 @@ public final class LineMatching {
         this.scan = scan;
         this.lines = lines;
         this.matches = matches;
+        this.inquiries = inquiries;
         this.bypasses = bypasses;
         this.properties = properties;
         this.transaction = transaction;
@@ -91,9 +97,9 @@ public final class LineMatching {
         if (all.isEmpty()) {
             return false;
         }
+        paced(now -> lines.noteAssignments() + inquiries.wakeAnswered());
         Instant cutoff = sources.now();
         all.forEach(this::scan);
-        paced(now -> lines.noteAssignments());
         boolean worked = false;
         // Providers first: their payouts are what banks' lines match.
         for (Source source : all.stream()
@@ -116,19 +122,51 @@ public final class LineMatching {
 
     private boolean matchBatch(String name, Instant cutoff, Instant now) {
         List<StatementLine> due = lines.due(name, cutoff, BATCH_SIZE);
-        if (due.isEmpty()) {
-            return false;
+        if (!due.isEmpty()) {
+            match(due, unasked(due), now, properties.grace());
         }
+        return !due.isEmpty();
+    }
+
+    /** Ends the grace period of an open line. It stays open if it awaits its provider. Never call it in a transaction. */
+    void decideNow(UUID lineId) {
+        // Both before the scan, which then has the transfers that the provider has reported.
+        Set<UUID> unasked = inquiries.unasked(List.of(lineId));
+        if (inquiries.isTooRecent(lineId)) {
+            inquiries.listChangesNow(lineId);
+            return;
+        }
+        sources.list().forEach(this::scan);
+        transaction.executeWithoutResult(status -> {
+            Instant now = matches.lock();
+            List<StatementLine> line = lines.find(List.of(lineId));
+            if (line.stream().anyMatch(found -> found.status() == StatementLine.Status.OPEN)) {
+                match(line, unasked, now, Duration.ZERO);
+            }
+        });
+    }
+
+    private Set<UUID> unasked(List<StatementLine> due) {
+        List<UUID> ids = due.stream()
+                .filter(line -> PaymentFacts.ASKED_KINDS.contains(line.kind()))
+                .map(StatementLine::id)
+                .toList();
+        return ids.isEmpty() ? Set.of() : inquiries.unasked(ids);
+    }
+
+    /** @param due lines of one source */
+    private void match(List<StatementLine> due, Set<UUID> unasked, Instant now, Duration grace) {
         List<Source> all = sources.list();
-        Source source =
-                all.stream().filter(each -> each.name().equals(name)).findAny().orElseThrow();
-        PaymentFacts payments = matches.payments(source, due);
+        Source source = all.stream()
+                .filter(each -> each.name().equals(due.getFirst().source()))
+                .findAny()
+                .orElseThrow();
+        PaymentFacts payments = matches.payments(source, due, unasked);
         List<StatementLine> batch = due.stream().map(payments::complete).toList();
-        MatchDecision decision = Matching.decide(
-                source, batch, matches.candidates(source, batch, payments, all), now, properties.grace());
+        MatchDecision decision =
+                Matching.decide(source, batch, matches.candidates(source, batch, payments, all), now, grace);
         matches.save(decision, null);
         bypasses.report(source, decision.bypassed());
-        return true;
     }
 
     private <T> T paced(Function<Instant, T> work) {

@@ -54,7 +54,9 @@ public final class LineStore {
 
     private static final String VIEW = """
             select l.*, s.currency, coalesce(l.provider_ref, d.reference) as reference, d.text, d.counterparty, d.counterparty_account,
-                   array(select transfer_id from expected_transfers e where e.match_id = l.match_id order by 1) as transfer_ids
+                   array(select transfer_id from expected_transfers e where e.match_id = l.match_id order by 1) as transfer_ids,
+                   (select (select reference from payment_references where order_id = r.order_id)
+                    from provider_references r where r.reference = coalesce(l.provider_ref, l.provider_id) limit 1) as order_reference
             from statement_lines l join statement_sources s on s.name = l.source left join line_details d using (line_id)
             """;
 
@@ -87,6 +89,7 @@ public final class LineStore {
      *
      * @param amount net of the fee
      * @param transferIds the transfers that it confirms
+     * @param orderReference of the order that a provider's line belongs to
      */
     public record LineView(
             UUID lineId,
@@ -107,7 +110,8 @@ public final class LineStore {
             List<UUID> transferIds,
             @Nullable UUID workOrderId,
             long suspended,
-            Instant importedAt) {}
+            Instant importedAt,
+            @Nullable String orderReference) {}
 
     public Optional<LineView> view(UUID lineId) {
         return jdbc.sql(VIEW + "where l.line_id = ?")
@@ -116,14 +120,37 @@ public final class LineStore {
                 .optional();
     }
 
-    /** In the order of their import. */
-    public List<LineView> list(String source, @Nullable Status status, @Nullable UUID after, int limit) {
-        return jdbc.sql(VIEW + """
-                where l.source = :source and %s
-                  and l.seq > case when :after::uuid is null then 0 else (select seq from statement_lines where line_id = :after) end
-                order by l.seq limit :limit
-                """.formatted(status == null ? "true" : "l.status = " + text(status)))
+    /**
+     * @param from the first booking date; null for no limit
+     * @param to the day after the last one; null for no limit
+     * @param newestFirst by booking date; otherwise in the order of their import
+     */
+    public record Filter(
+            @Nullable Status status,
+            @Nullable LocalDate from,
+            @Nullable LocalDate to,
+            boolean newestFirst) {}
+
+    public List<LineView> list(String source, Filter filter, @Nullable UUID after, int limit) {
+        String order = filter.newestFirst() ? "l.booking_date desc, l.seq desc" : "l.seq";
+        String following =
+                filter.newestFirst() ? """
+                  l.booking_date <= (select booking_date from statement_lines where line_id = :after)
+                  and (l.booking_date, l.seq) < (select booking_date, seq from statement_lines where line_id = :after)""" : "l.seq > (select seq from statement_lines where line_id = :after)";
+        return jdbc.sql(VIEW
+                        + """
+                where l.line_id = any(array(
+                    select line_id from statement_lines l where l.source = :source and %s and %s and %s and %s order by %s limit :limit))
+                order by %5$s
+                """.formatted(
+                                filter.status() instanceof Status status ? "l.status = " + text(status) : "true",
+                                filter.from() == null ? "true" : "l.booking_date >= :from",
+                                filter.to() == null ? "true" : "l.booking_date < :to",
+                                after == null ? "true" : following,
+                                order))
                 .param("source", source)
+                .param("from", filter.from())
+                .param("to", filter.to())
                 .param("after", after)
                 .param("limit", limit)
                 .query(LineStore::view)
@@ -347,6 +374,7 @@ public final class LineStore {
                 List.of((UUID[]) row.getArray("transfer_ids").getArray()),
                 row.getObject("work_order_id", UUID.class),
                 row.getLong("suspended"),
-                row.getTimestamp("imported_at").toInstant());
+                row.getTimestamp("imported_at").toInstant(),
+                row.getString("order_reference"));
     }
 }

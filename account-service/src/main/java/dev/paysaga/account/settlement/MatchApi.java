@@ -6,7 +6,6 @@ import dev.paysaga.account.shared.Scopes;
 import dev.paysaga.saga.openapi.ApiOperation;
 import dev.paysaga.saga.ops.OpsProperties;
 import dev.paysaga.saga.web.Caller;
-import dev.paysaga.saga.web.Problem;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,36 +24,33 @@ class MatchApi {
     private static final int MAX_ITEMS = 500;
 
     private final MatchApprovals matches;
-    private final CandidateStore candidates;
-    private final LineStore lines;
     private final OpsProperties ops;
 
-    MatchApi(MatchApprovals matches, CandidateStore candidates, LineStore lines, OpsProperties ops) {
-        this.candidates = candidates;
-        this.lines = lines;
+    MatchApi(MatchApprovals matches, OpsProperties ops) {
         this.matches = matches;
         this.ops = ops;
     }
 
-    /** @param matched those that the line already confirms */
-    record Candidates(List<CandidateStore.Candidate> transfers, List<CandidateStore.Candidate> matched) {}
-
     record NewMatch(
             @Nullable List<@Nullable UUID> lines,
             @Nullable List<@Nullable UUID> transfers,
-            @Nullable String note) {
+            @Nullable String note,
+            @Nullable Boolean acceptDifference) {
 
         ManualMatch toMatch() {
             var fields = new SourceFields();
             var match = new ManualMatch(
-                    ids("lines", lines, fields), ids("transfers", transfers, fields), fields.note(note));
+                    ids("lines", lines, fields),
+                    ids("transfers", transfers, fields),
+                    fields.note(note),
+                    acceptDifference);
             fields.require(
                     !match.lines().isEmpty() || !match.transfers().isEmpty(), "lines", "or transfers must have an id");
             fields.check();
             return match;
         }
 
-        private static List<UUID> ids(String field, @Nullable List<@Nullable UUID> given, SourceFields fields) {
+        static List<UUID> ids(String field, @Nullable List<@Nullable UUID> given, SourceFields fields) {
             if (given == null) {
                 return List.of();
             }
@@ -75,21 +69,10 @@ class MatchApi {
     @ApiOperation(
             value = "Matches statement lines and transfers whose sums are equal; 202 if it needs an approval",
             successStatus = {201, 202},
-            optional = {"lines", "transfers"},
+            optional = {"lines", "transfers", "acceptDifference"},
             problems = {"409 already-matched", "422 not-matchable", "422 sums-differ"})
     ResponseEntity<MatchResult> match(@RequestBody NewMatch requested, Caller caller) {
         ops.requireMoneyScope(caller);
         return matches.match(requested.toMatch(), caller.subject()).respond(HttpStatus.CREATED);
-    }
-
-    @GetMapping("/v1/statement-lines/{lineId}/candidates")
-    @PreAuthorize(Scopes.OPS_READ)
-    @ApiOperation(
-            "Lists up to 20 open transfers that a line names or has the amount of, and those that it is matched with")
-    Candidates candidates(@PathVariable UUID lineId) {
-        if (lines.view(lineId).isEmpty()) {
-            throw Problem.notFound("Statement line " + lineId);
-        }
-        return new Candidates(candidates.of(lineId), candidates.matched(lineId));
     }
 }

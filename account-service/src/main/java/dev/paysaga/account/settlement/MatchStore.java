@@ -69,7 +69,7 @@ public final class MatchStore {
                 .single();
     }
 
-    PaymentFacts payments(Source source, List<StatementLine> batch) {
+    PaymentFacts payments(Source source, List<StatementLine> batch, Set<UUID> unasked) {
         String[] references = batch.stream()
                 .filter(line -> source.providerAccountId() != null)
                 .map(StatementLine::snapshotReference)
@@ -85,7 +85,8 @@ public final class MatchStore {
                 """)
                                 .param(references)
                                 .query((row, number) -> JsonMapper.shared().readValue(row.getString(1), Snapshot.class))
-                                .list());
+                                .list(),
+                unasked);
     }
 
     Matching.Candidates candidates(

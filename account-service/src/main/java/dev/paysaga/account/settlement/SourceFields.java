@@ -71,6 +71,10 @@ public final class SourceFields {
         }
     }
 
+    public @Nullable LocalDate optionalDate(String field, @Nullable String typed) {
+        return typed == null || typed.isEmpty() ? null : date(field, typed);
+    }
+
     /** The operator's reason, which is required. */
     public String note(@Nullable String typed) {
         String note = StorableText.of(Objects.requireNonNullElse(typed, "").strip());

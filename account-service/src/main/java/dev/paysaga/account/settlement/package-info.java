@@ -2,15 +2,15 @@
  * Imports bank and provider statements, matches their lines with transfers, and proves the cash.
  * Start at {@code LineMatching}.
  *
- * <p>Uses: cards, ledger, provider, shared, suspense
+ * <p>Uses: cards, ledger, payment, provider, shared, suspense
  *
- * <p>Owns: expected_transfers, line_details, manual_matches, payment_parts, reversed_lines, source_progress, stated_balances,
+ * <p>Owns: expected_transfers, line_details, line_inquiries, manual_matches, other_money, payment_parts, reversed_lines, source_progress, stated_balances,
  * statement_imports, statement_lines, statement_sources
  *
- * <p>Reads: accounts, balance_rollups, card_payments, deposits, ledger_rollup, payments, provider_references,
+ * <p>Reads: accounts, balance_rollups, deposits, ledger_rollup, payment_references, payments, provider_references,
  * transfers, withdrawals
  *
- * <p>Writes: provider_accounts
+ * <p>Writes: card_payments, provider_accounts
  */
 @NullMarked
 package dev.paysaga.account.settlement;

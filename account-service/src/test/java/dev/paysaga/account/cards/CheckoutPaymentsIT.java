@@ -6,12 +6,14 @@ import dev.paysaga.account.payment.PaymentBatches;
 import dev.paysaga.account.payment.PaymentPayers;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.saga.EventIds;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
 import dev.paysaga.testkit.TestTokens;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -193,6 +195,42 @@ class CheckoutPaymentsIT extends CardTestBase {
                 assertThat(rowsRead("^payment_payers") - before).isLessThan(200);
             }
         });
+    }
+
+    @Test
+    void one_request_erases_all_payments_of_a_payer_that_its_caller_can_see() {
+        for (UUID order : List.of(started(), started())) {
+            stripe.pay(page(order), TestCard.PAYS, email);
+            awaitStatus(order, "AUTHORIZED");
+        }
+        String body = "{'email': ' " + email.toUpperCase(Locale.ROOT) + "'}";
+
+        post(OPS, "/v1/payer-erasures", "{'email': ' '}").expectStatus().isBadRequest();
+        assertThat(json(post(TestTokens.token("other", "accounts:write"), "/v1/payer-erasures", body))
+                        .path("payments")
+                        .asInt())
+                .isZero();
+        assertThat(json(post(OPS, SEARCH, body)).path("total").asInt()).isEqualTo(2);
+        assertThat(json(post(token, "/v1/payer-erasures", body))
+                        .path("payments")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(ordersOf(email)).isEmpty();
+    }
+
+    @Test
+    void a_retention_period_erases_only_the_payers_of_older_orders(@Autowired PaymentPayers payers) {
+        Instant end = Instant.parse("2020-01-01T00:00:00Z");
+        UUID kept = EventIds.next(end.toEpochMilli());
+        for (UUID order : List.of(EventIds.next(end.toEpochMilli() - 1), kept)) {
+            jdbc.sql("insert into payment_payers (order_id, email) values (?, ?)")
+                    .params(order, email)
+                    .update();
+        }
+
+        assertThat(List.of(payers.eraseBefore(end, 10), payers.eraseBefore(end, 10)))
+                .containsExactly(1, 0);
+        assertThat(ordersOf(email)).containsExactly(kept.toString());
     }
 
     private List<String> ordersOf(String typed) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.account.cards.CardTestBase;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.testkit.UtcDay;
 import java.math.BigInteger;
@@ -87,6 +88,9 @@ class PeriodSumsIT extends CardTestBase {
         UUID unused = started();
         stripe.expirePage(page(unused));
         awaitStatus(unused, "FAILED");
+        UUID replaced = started();
+        poll(new PageClosureRequested(replaced, merchant));
+        awaitStatus(replaced, "FAILED");
         UUID card = declinedCard();
         assertThat(figure("EUR", "declines")).isEqualTo(before + 2);
 

@@ -83,6 +83,12 @@ class GeneratedMonthsIT extends SettlementTestBase {
         matching.run();
         IntStream.range(0, 10).forEach(i -> operatorActs());
         matching.run();
+        for (JsonNode line : lines(bank, "SUSPENDED")) {
+            if (truth.get(numberOf(line)).payer() instanceof Payer payer) {
+                assign(line, merchant + "/" + payer.wallet());
+            }
+        }
+        matching.run();
         lines(bank, "SUSPENDED").forEach(line -> assign(line, null));
 
         assertThat(lines(bank, ""))
@@ -147,12 +153,13 @@ class GeneratedMonthsIT extends SettlementTestBase {
         open("shop", "MERCHANT", currency);
     }
 
-    /** One or two equal deposits or withdrawals, whose money arrives exact, short or in excess, at once or in parts. */
+    /** One or two equal deposits or withdrawals, whose money arrives exact, short or in excess, at once or in parts. A stranger's line can have the same number. */
     private void addPayer(int number) {
         String wallet = "payer" + number;
         int sign = random.nextInt(4) == 0 ? -1 : 1;
+        boolean bare = random.nextBoolean();
         List<String> numbers = IntStream.range(0, random.nextInt(4) == 0 ? 2 : 1)
-                .mapToObj(i -> "NO-" + number + i)
+                .mapToObj(i -> (bare ? "20" : "NO-") + number + i)
                 .toList();
         long due = 2500L * numbers.size();
         var payer = new Payer(wallet, sign * due, sign * (due + pick(List.of(0, 0, -500, 500))));
@@ -164,6 +171,9 @@ class GeneratedMonthsIT extends SettlementTestBase {
                     + (sign > 0 ? deposit(wallet, each, 2500) : withdraw(wallet, each, 2500))
                             .returnResult()
                             .getStatus()));
+        }
+        if (bare) {
+            truth.add(new Truth(sign * 20_000L, "Tax " + numbers.getFirst(), null));
         }
         String text = String.join(" ", numbers);
         long first = random.nextInt(3) == 0 ? sign * 1000L : 0;

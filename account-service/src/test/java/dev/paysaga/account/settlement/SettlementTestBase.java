@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.account.cards.CardTestBase;
 import dev.paysaga.account.ledger.domain.Currencies;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.settlement.imports.LineInquiries;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Currency;
@@ -39,6 +40,9 @@ public abstract class SettlementTestBase extends CardTestBase {
 
     @Autowired
     protected LineMatching matching;
+
+    @Autowired
+    private LineInquiries inquiries;
 
     protected final String bank = "bank-" + UUID.randomUUID().toString().substring(0, 8);
     protected final String provider = "stripe-" + bank;
@@ -83,6 +87,12 @@ public abstract class SettlementTestBase extends CardTestBase {
                         .query(String.class)
                         .single())
                 .isEqualTo(refundStatus));
+    }
+
+    protected void matchAfterAskingTheProvider() {
+        matching.run();
+        inquiries.run();
+        matching.run();
     }
 
     protected ResponseSpec fetch() {

@@ -69,6 +69,8 @@ record Endpoints(Account account, URI publicUrl) {
             case LIST_CHARGES -> list(form, Endpoints::charges);
             case LIST_REFUNDS -> list(form, StripeJson::refunds);
             case LIST_DISPUTES -> list(form, StripeJson::disputes);
+            case READ_REFUND -> () -> find(id, StripeJson::refunds);
+            case READ_DISPUTE -> () -> find(id, StripeJson::disputes);
             case READ_REVIEW -> () -> StripeJson.review(account.review(id));
             case READ_TRANSACTION -> () -> StripeJson.transaction(account.balance.get(id));
             case LIST_TRANSACTIONS -> transactions(form);
@@ -160,6 +162,14 @@ record Endpoints(Account account, URI publicUrl) {
     private static int depth(Collection<String> expand) {
         ApiError.check(EXPANSIONS.containsAll(expand), "The sandbox expands only " + EXPANSIONS);
         return expand.stream().mapToInt(EXPANSIONS::indexOf).max().orElse(-1) + 1;
+    }
+
+    private ObjectNode find(String id, Function<Payment, Stream<ObjectNode>> items) {
+        return account.newestFirst()
+                .flatMap(items)
+                .filter(item -> item.path("id").asText().equals(id))
+                .findFirst()
+                .orElseThrow(() -> ApiError.missing(id));
     }
 
     private Supplier<ObjectNode> list(Form form, Function<Payment, Stream<ObjectNode>> items) {

@@ -24,7 +24,9 @@ public enum Operation {
     LIST_PAGES("GET /v1/checkout/sessions", Permission.CHECKOUT_SESSION_READ),
     LIST_ENDPOINTS("GET /v1/webhook_endpoints", Permission.WEBHOOK_READ),
     CREATE_ENDPOINT("POST /v1/webhook_endpoints", Permission.WEBHOOK_WRITE),
-    DELETE_ENDPOINT("DELETE /v1/webhook_endpoints/(\\w+)", Permission.WEBHOOK_WRITE);
+    DELETE_ENDPOINT("DELETE /v1/webhook_endpoints/(\\w+)", Permission.WEBHOOK_WRITE),
+    READ_REFUND("GET /v1/refunds/(\\w+)", Permission.CHARGE_READ),
+    READ_DISPUTE("GET /v1/disputes/(\\w+)", Permission.DISPUTE_READ);
 
     final Pattern route;
     private final Permission permission;

@@ -84,7 +84,7 @@ public record Card(
         PROCESSING,
         /** Release 0.4.0 has opened its REPAID_TWICE work order, which {@link Debts} has not taken over yet. */
         REPAID_TWICE,
-        /** PageClosureRequested was received. Unlike after OrderCanceled, a payment that the payer has made is kept. */
+        /** A newer order has had the page closed. Unlike after OrderCanceled, a payment that the payer has made is kept. */
         REPLACED
     }
 

@@ -101,7 +101,8 @@ final class CardChange {
                 merchant == null ? null : merchant.key(),
                 currency,
                 event.getAmount(),
-                event.getOutTradeNo());
+                event.getOutTradeNo(),
+                event.getReference());
         var change = new CardChange(
                 new Payment(
                         event.getOrderId(),

@@ -76,7 +76,9 @@ public final class CardReactions {
         }
         var change = new CardChange(payment, accounts);
         if (payment.status() == Payment.Status.AUTHORIZING && !change.isUnwanted()) {
-            change.add(Card.Fact.REPLACED);
+            if (!Boolean.TRUE.equals(event.getExpired())) {
+                change.add(Card.Fact.REPLACED);
+            }
             change.plan(CardCall.Kind.CLOSE, "", 0, context.at());
         }
         return change.decision();

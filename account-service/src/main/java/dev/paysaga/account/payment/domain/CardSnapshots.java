@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * snapshot and what was published. So a snapshot can be applied any number of times, also to a payment that was restored from its events.
  */
 public final class CardSnapshots {
+
+    /** How long an attempt at the payer's bank, such as 3-D Secure, may outlive its page. */
+    private static final Duration LONGEST_ATTEMPT = Duration.ofMinutes(5);
 
     private CardSnapshots() {}
 
@@ -33,7 +37,7 @@ public final class CardSnapshots {
      */
     public static Decision on(
             Snapshot reported, Payment payment, PaymentAccounts accounts, Instant now, Duration debitRefundDelay) {
-        Snapshot snapshot = reported.withoutPayer();
+        Snapshot snapshot = isAbandoned(reported, payment, now) ? closedPage(reported) : reported.withoutPayer();
         Optional<String> contradiction =
                 SnapshotCheck.contradiction(snapshot, payment).or(() -> SnapshotCheck.overdue(snapshot, payment, now));
         var change = new CardChange(payment, accounts);
@@ -73,6 +77,31 @@ public final class CardSnapshots {
             }
         });
         return change.decision();
+    }
+
+    /** Such an attempt cannot be canceled, and must not block its reference. If it still succeeds, it is voided or refunded. */
+    private static boolean isAbandoned(Snapshot shown, Payment payment, Instant now) {
+        return shown.status() == Snapshot.Status.OPEN
+                && Set.of(Status.AUTHORIZING, Status.FAILED, Status.CANCELED).contains(payment.status())
+                && payment.requireCard().calls().stream()
+                        .anyMatch(call -> call.kind() == Kind.CLOSE
+                                && call.state() == CardCall.State.ACCEPTED
+                                && call.firstSentAt() instanceof Instant sent
+                                && !now.isBefore(sent.plus(LONGEST_ATTEMPT)));
+    }
+
+    private static Snapshot closedPage(Snapshot open) {
+        return new Snapshot(
+                Snapshot.Status.CLOSED,
+                open.currency(),
+                open.total(),
+                0,
+                null,
+                false,
+                open.declineCode(),
+                open.references(),
+                List.of(),
+                List.of());
     }
 
     /** The provider's response cannot be understood. No money moves until one fits. */
@@ -139,9 +168,9 @@ public final class CardSnapshots {
                 .forEach(call -> change.put(call.closed(false)));
     }
 
-    /** The provider may have refused to close the page of a replaced order. */
+    /** The provider may have refused to close the page of a replaced or expired order. */
     private static void open(CardChange change, Instant now) {
-        if (change.has(Fact.REPLACED)) {
+        if (change.has(Fact.REPLACED) || change.call(Kind.CLOSE, "").isPresent()) {
             change.plan(Kind.CLOSE, "", 0, now);
         }
     }

@@ -56,6 +56,9 @@ final class PaymentWorkOrders {
         Terms terms = payment.requireTerms();
         String orderNo =
                 terms.orderNo() == null && payment.card() instanceof Card card ? card.orderNo() : terms.orderNo();
-        return new Subject(payment.orderId(), orderNo, terms.currency(), amount, cause);
+        String reference = payment.card() instanceof Card card && card.options() instanceof Card.Options options
+                ? options.reference()
+                : terms.reference();
+        return new Subject(payment.orderId(), orderNo, terms.currency(), amount, cause, reference);
     }
 }

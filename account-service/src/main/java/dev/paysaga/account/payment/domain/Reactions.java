@@ -207,7 +207,8 @@ public final class Reactions {
                 merchant == null ? null : merchant.key(),
                 event.getCurrency(),
                 event.getAmount(),
-                event.getOutTradeNo());
+                event.getOutTradeNo(),
+                event.getReference());
     }
 
     static Decision decline(StockReserved event, Payment payment, PaymentAccounts accounts, String refusal) {

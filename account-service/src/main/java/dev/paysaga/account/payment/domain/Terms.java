@@ -11,17 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param currency ISO 4217 code
  * @param amount minor units; 0 for a free order
  * @param orderNo the merchant's number of the order; null if release 0.4.0 or an earlier one has handled its reservation
+ * @param reference the order's; null without one, and up to release 0.5.0
  */
 public record Terms(
         String payerAccount,
         @Nullable String merchantAccount,
         String currency,
         long amount,
-        @Nullable String orderNo) {
+        @Nullable String orderNo,
+        @Nullable String reference) {
 
     /** Without an order number. */
     public Terms(String payerAccount, @Nullable String merchantAccount, String currency, long amount) {
-        this(payerAccount, merchantAccount, currency, amount, null);
+        this(payerAccount, merchantAccount, currency, amount, null, null);
     }
 
     public Terms {

@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param units the total in Stripe's units
  * @param tag null to send none
+ * @param lead the reference, with which the descriptions begin; null for only the order's number
  */
 record StripeCheckout(
         StripeClient stripe,
         ProviderCall.Start start,
         long units,
-        @Nullable UUID tag) {
+        @Nullable UUID tag,
+        @Nullable String lead) {
     /** The methods whose options take a {@code capture_method}. A method that is missing here is captured at once, which is safe. */
     private static final List<String> HOLDABLE =
             List.of(("affirm afterpay_clearpay alma amazon_pay billie card cashapp kakao_pay klarna kr_card"
@@ -45,11 +47,15 @@ record StripeCheckout(
         try {
             return create(key, true, start.anyMethod() ? HOLDABLE : CARD);
         } catch (IdempotencyException e) {
+            if (lead != null) {
+                // Release 0.5.0 has sent this call with other descriptions.
+                return new StripeCheckout(stripe, start, units, tag, null).create(key);
+            }
             if (tag == null) {
                 throw e;
             }
             // Release 0.4.0 has sent this call without a tag, and Stripe replays only the same parameters.
-            return new StripeCheckout(stripe, start, units, null).create(key);
+            return new StripeCheckout(stripe, start, units, null, null).create(key);
         }
     }
 
@@ -110,7 +116,9 @@ record StripeCheckout(
                 .setCurrency(start.currency().toLowerCase(Locale.ROOT))
                 .setUnitAmount(units)
                 .setProductData(LineItem.PriceData.ProductData.builder()
-                        .setName(Objects.requireNonNullElse(start.purchase(), start.description()))
+                        .setName(Objects.requireNonNullElse(
+                                start.purchase(),
+                                lead == null ? start.description() : ProviderCall.Start.describe(lead)))
                         .build())
                 .build();
         return session.setMode(SessionCreateParams.Mode.PAYMENT)
@@ -119,7 +127,8 @@ record StripeCheckout(
                 .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder()
                         .setEnabled(false)
                         .build())
-                .setPaymentIntentData(intent.setDescription(start.description())
+                .setPaymentIntentData(intent.setDescription(
+                                lead == null ? start.description() : lead + " (" + start.description() + ")")
                         .putAllMetadata(metadata)
                         .build())
                 .setClientReferenceId(orderId)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.stripe.StripeClient;
 import com.stripe.exception.IdempotencyException;
+import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.HasId;
 import com.stripe.model.Refund;
@@ -22,9 +23,11 @@ import dev.paysaga.account.provider.InvalidCallback;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFactory;
 import dev.paysaga.account.provider.ProviderFailure;
+import dev.paysaga.statements.Line;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +69,11 @@ final class StripeProvider implements PaymentProvider {
             return switch (call) {
                 case ProviderCall.Start start -> {
                     Session session = new StripeCheckout(
-                                    stripe, start, units(start.amount(), start.currency()), start.tag())
+                                    stripe,
+                                    start,
+                                    units(start.amount(), start.currency()),
+                                    start.tag(),
+                                    start.orderReference())
                             .create(key);
                     yield accepted(
                             session,
@@ -149,6 +156,32 @@ final class StripeProvider implements PaymentProvider {
         } catch (StripeException | RuntimeException e) {
             throw StripeErrors.failure(e);
         }
+    }
+
+    @Override
+    public Set<String> paymentOf(Line.Kind kind, String transactionId, @Nullable String reference)
+            throws ProviderFailure {
+        try {
+            String source = reference != null
+                    ? reference
+                    : stripe.v1().balanceTransactions().retrieve(transactionId).getSource();
+            if (source == null || source.startsWith("ch_") || source.startsWith("py_")) {
+                return ids(source);
+            }
+            return ids(
+                    kind == Line.Kind.DISPUTE || kind == Line.Kind.DISPUTE_REVERSAL
+                            ? stripe.v1().disputes().retrieve(source).getPaymentIntent()
+                            : stripe.v1().refunds().retrieve(source).getPaymentIntent());
+        } catch (StripeException | RuntimeException e) {
+            if (e instanceof InvalidRequestException invalid && "resource_missing".equals(invalid.getCode())) {
+                return Set.of();
+            }
+            throw StripeErrors.failure(e);
+        }
+    }
+
+    private static Set<String> ids(@Nullable String id) {
+        return id == null ? Set.of() : Set.of(id);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param date on which the report counts it
  * @param bookingDate of the statement line that it posts
+ * @param reference of its order
  */
 public record Entry(
         LocalDate date,
@@ -25,7 +26,9 @@ public record Entry(
         @Nullable UUID workOrderId,
         @Nullable UUID lineId,
         @Nullable LocalDate bookingDate,
-        Instant createdAt) {
+        Instant createdAt,
+        @Nullable String reference,
+        @Nullable String outTradeNo) {
 
     public long gainOf(String accountKey) {
         return creditAccount.equals(accountKey) ? amount : -amount;

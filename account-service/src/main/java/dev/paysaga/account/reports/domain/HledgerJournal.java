@@ -57,7 +57,7 @@ public final class HledgerJournal implements Report<ChartOfAccounts> {
         out.accept("\n" + date + " " + entry.kind() + "  ; id:" + entry.transferId() + tag("order", entry.orderId())
                 + tag("refund", entry.refundNo()) + tag("provider", entry.providerRef())
                 + tag("workorder", entry.workOrderId()) + tag("line", entry.lineId())
-                + tag("booked", entry.bookingDate()) + "\n");
+                + tag("booked", entry.bookingDate()) + tag("reference", entry.reference()) + "\n");
         String amount = Amounts.majorUnits(entry.amount(), entry.currency()).toPlainString() + " " + entry.currency();
         post(chart.name(entry.debitAccount()), amount);
         post(chart.name(entry.creditAccount()), "-" + amount);

@@ -1,5 +1,10 @@
 package dev.paysaga.account.settlement.domain;
 
+import dev.paysaga.saga.Names;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -9,6 +14,10 @@ public record AssignedLine(UUID lineId, String text) {
 
     /** Not the punctuation within a date, a time or an amount. */
     private static final String SEPARATORS = "(?!(?<=\\d)[.,:]\\d)[^\\p{L}\\p{N}]*+";
+
+    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
+    private static final int MOST_WORDS = 200;
+    private static final int WORDS_OF_REFERENCE = 8;
 
     /** Whether its text has this number, with any spaces and punctuation: payers write DEP-1002 as "dep 1002". */
     public boolean names(String number) {
@@ -22,5 +31,23 @@ public record AssignedLine(UUID lineId, String text) {
                                 + ")(?![\\p{L}\\p{N}])")
                         .matcher(Words.folded(text))
                         .find();
+    }
+
+    /**
+     * The references that its text can name, in upper case and with only ASCII letters and digits, as {@code payment_references} has them.
+     * Check a hit with {@link #names}.
+     */
+    public Set<String> lookups() {
+        List<String> words = NO_WORD.splitAsStream(Names.normalized(text))
+                .limit(MOST_WORDS)
+                .map(word -> word.replaceAll("[^A-Za-z0-9]", "").toUpperCase(Locale.ROOT))
+                .toList();
+        var lookups = new HashSet<String>();
+        for (int first = 0; first < words.size(); first++) {
+            for (int end = first + 1; end <= Math.min(words.size(), first + WORDS_OF_REFERENCE); end++) {
+                lookups.add(String.join("", words.subList(first, end)));
+            }
+        }
+        return lookups;
     }
 }

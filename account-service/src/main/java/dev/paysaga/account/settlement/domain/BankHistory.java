@@ -165,8 +165,8 @@ public final class BankHistory {
         throw new Refusal(
                 Refusal.Reason.STATEMENT_AMBIGUOUS,
                 "The statement of " + closing.date()
-                        + " covers only a part of that day. Its lines have the amounts of stored ones,"
-                        + " and neither the texts nor the balances tell whether they are the same. Import a statement of the whole day instead.");
+                        + " may repeat stored lines: " + ((Overlap.Result.Ambiguous) result).explain()
+                        + ". Import a statement of the whole day instead.");
     }
 
     /** A report that ends where another format's page did must not close the day: more reports can follow. */

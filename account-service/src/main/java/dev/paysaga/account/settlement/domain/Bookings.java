@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -149,14 +150,14 @@ final class Bookings {
                     current(line),
                     difference,
                     "is for " + source.format(line.gross()) + ", and was matched with "
-                            + named.getFirst().reference()
+                            + Objects.requireNonNullElse(named.getFirst().reference(), "a payment elsewhere")
                             + (named.size() == 1 ? "" : " and " + (named.size() - 1) + " more")
                             + " for " + source.format(sum(named))
                             + ". The difference");
         }
     }
 
-    private static long sum(List<ExpectedTransfer> transfers) {
+    static long sum(List<ExpectedTransfer> transfers) {
         return transfers.stream().mapToLong(ExpectedTransfer::amount).reduce(0, Math::addExact);
     }
 

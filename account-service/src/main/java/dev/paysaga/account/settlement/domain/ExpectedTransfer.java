@@ -101,6 +101,11 @@ public record ExpectedTransfer(
         return kind == Transfer.Kind.SETTLEMENT;
     }
 
+    /** Whether it is a deposit, a withdrawal or a payment elsewhere. */
+    boolean isOutside() {
+        return account.equals(Account.external(currency));
+    }
+
     public boolean isMatchable() {
         return matchId == null || offsetBy != null;
     }

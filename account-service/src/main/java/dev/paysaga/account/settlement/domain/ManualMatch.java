@@ -10,9 +10,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
-/** An operator's statement that these lines and transfers are the same money. */
-public record ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
+/**
+ * An operator's statement that these lines and transfers are the same money.
+ *
+ * @param acceptDifference whether one line may have another amount than transfers that it does not name; null in proposals of release 0.5.0
+ */
+public record ManualMatch(
+        List<UUID> lines,
+        List<UUID> transfers,
+        String note,
+        @Nullable Boolean acceptDifference) {
+
+    public ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
+        this(lines, transfers, note, null);
+    }
 
     /** @param amount the larger of the money in and the money out, so it is positive also if the items cancel out */
     public record MatchResult(UUID matchId, String currency, long amount) {}
@@ -33,7 +46,7 @@ public record ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
         checkOpen(foundLines, foundTransfers, ofExcess);
         Source source = source(foundLines, foundTransfers, sources);
         String currency = foundLines.isEmpty() ? foundTransfers.getFirst().currency() : source.currency();
-        boolean named = foundLines.size() == 1 && isNamed(foundLines.getFirst(), foundTransfers);
+        boolean named = foundLines.size() == 1 && mayDiffer(foundLines.getFirst(), foundTransfers);
         long amount = amount(currency, foundLines, foundTransfers, named || ofExcess);
         UUID matchId = EventIds.named(0, "account\nMATCH\n" + new TreeSet<>(lines) + new TreeSet<>(transfers));
         var bookings = new Bookings(source, now);
@@ -59,21 +72,21 @@ public record ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
         return new Outcome(new MatchResult(matchId, currency, amount), bookings.decision());
     }
 
-    /** Whether a line has the numbers of these deposits or withdrawals, in any spelling. Their amounts may then differ. */
-    private static boolean isNamed(StatementLine line, List<ExpectedTransfer> transfers) {
+    /** Whether the amounts may differ: the line has the numbers of these transfers in any spelling, or the operator accepts it. */
+    private boolean mayDiffer(StatementLine line, List<ExpectedTransfer> transfers) {
         var text = new AssignedLine(line.id(), line.text());
         return !transfers.isEmpty()
                 && transfers.stream()
-                        .allMatch(transfer -> transfer.kind().isNumbered()
+                        .allMatch(transfer -> transfer.isOutside()
                                 && Long.signum(transfer.amount()) == Long.signum(line.gross())
-                                && transfer.reference() instanceof String number
-                                && text.names(number));
+                                && (Boolean.TRUE.equals(acceptDifference)
+                                        || (transfer.reference() instanceof String number && text.names(number))));
     }
 
     /** Whether these deposits or withdrawals are what a matched line has beyond its other ones. */
-    private static boolean isExcessOf(StatementLine line, List<ExpectedTransfer> transfers) {
-        return isNamed(line, transfers)
-                || transfers.stream().allMatch(transfer -> transfer.kind().isNumbered())
+    private boolean isExcessOf(StatementLine line, List<ExpectedTransfer> transfers) {
+        return mayDiffer(line, transfers)
+                || transfers.stream().allMatch(ExpectedTransfer::isOutside)
                         && transfers.stream()
                                         .mapToLong(ExpectedTransfer::amount)
                                         .sum()

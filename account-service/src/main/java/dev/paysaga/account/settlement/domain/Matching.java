@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * bank's payout              same amount and payout text, within 7 days     BANK to TRANSIT
  * deposit, withdrawal        the only one of this amount that it names      the source to EXTERNAL
  * the same, other amounts    all that it names: {@link NamedPayments}       the same; the difference goes to suspense
+ * unknown refund, dispute    waits until its provider has responded
  * reserve                                                                   none
  * unrelated business         nothing, until a transfer claims it            the source to EXTERNAL
  * other, after the grace                                                    the source to SUSPENSE
@@ -386,7 +387,8 @@ public final class Matching {
             bookings.keep(line, now);
         } else if (deadline.isAfter(now)) {
             bookings.keep(line, deadline);
-        } else if (candidates.payments().isPendingRefund(line)) {
+        } else if (candidates.payments().isPendingRefund(line)
+                || candidates.payments().isUnasked(line)) {
             bookings.keep(line, now.plus(PENDING_REFUND_POLL));
         } else if (candidates.payments().isPendingCharge(line, this::isProcessed)) {
             bookings.keep(line, now.plus(PENDING_CHARGE_POLL));

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 /**
  * Matches lines with the deposits or withdrawals that they name although the amounts differ: a payment in parts, one for several
  * deposits, a short one or one in excess. If the sums differ, they wait for more until the grace period of one line has ended.
+ * A {@link Words#isBare bare} number counts only if the sums are equal.
  */
 final class NamedPayments {
 
@@ -40,6 +41,28 @@ final class NamedPayments {
      * @param waiting others that may name the same transfers
      */
     void match(List<StatementLine> due, List<StatementLine> waiting, Predicate<StatementLine> isOverdue) {
+        // First, so that a line's excess goes to the further transfer that it names.
+        for (StatementLine stored : due) {
+            StatementLine line = bookings.current(stored);
+            if (canTakePart(line) && line.matchId() != null) {
+                List<ExpectedTransfer> all = named.apply(line);
+                List<ExpectedTransfer> further = Bookings.sum(all) == line.suspended() ? all : namedForCertain(line);
+                if (!further.isEmpty()) {
+                    bookings.extend(line, further);
+                }
+            }
+        }
+        matchGroups(due, waiting, line -> false);
+        new NamedPayments(bookings, this::namedForCertain).matchGroups(due, waiting, isOverdue);
+    }
+
+    private List<ExpectedTransfer> namedForCertain(StatementLine line) {
+        return named.apply(line).stream()
+                .filter(transfer -> !Words.isBare(transfer.reference()))
+                .toList();
+    }
+
+    private void matchGroups(List<StatementLine> due, List<StatementLine> waiting, Predicate<StatementLine> isOverdue) {
         var byTransfer = new HashMap<UUID, List<StatementLine>>();
         var seen = new HashSet<UUID>();
         for (List<StatementLine> lines : List.of(due, waiting)) {
@@ -51,15 +74,6 @@ final class NamedPayments {
                                     .computeIfAbsent(transfer.id(), any -> new ArrayList<>())
                                     .add(line));
                 }
-            }
-        }
-        // First, so that a line's excess goes to the further transfer that it names.
-        for (StatementLine stored : due) {
-            StatementLine line = bookings.current(stored);
-            if (canTakePart(line)
-                    && line.matchId() != null
-                    && !named.apply(line).isEmpty()) {
-                bookings.extend(line, named.apply(line));
             }
         }
         var examined = new HashSet<UUID>();

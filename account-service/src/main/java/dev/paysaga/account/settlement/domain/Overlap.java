@@ -10,11 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds which lines of one statement are new. Banks reuse their references, equal lines on one day are common, and texts differ between
  * formats. So it takes each reading that the balances allow. There are several only if lines cancel out; the texts then decide, and after
  * them the place in the day.
+ *
+ * <p>An example: a day opened with 100, and has the stored lines +25 "Ada" and -25 "Rent". A report opens and closes with 100, and has the
+ * lines +25 and -25. One reading takes both lines as repeated, and another takes both as new. With the texts "Ada" and "Rent", two texts
+ * contradict the second reading, so the first wins. With "Bob" and "Tax", the second wins. A report in another format has no comparable texts.
  */
 final class Overlap {
 
@@ -47,7 +52,24 @@ final class Overlap {
         /** @param amount its closing balance, less the stored lines and those that it has beyond them */
         record Gap(long amount) implements Result {}
 
-        record Ambiguous() implements Result {}
+        /** The rules that refuse a statement although its balances fit. */
+        enum Ambiguous implements Result {
+            SEVERAL_READINGS(
+                    "its lines cancel out, so the balances fit whether they are new or not, and their texts and order do not decide"),
+            TEXTS_CONTRADICT("the balances and the texts disagree about which of its lines are new"),
+            NOT_RECOGNIZED("all its amounts are stored, but too few of its texts are"),
+            OUT_OF_ORDER("the stored lines with its amounts have another order or place in the day");
+
+            private final String cause;
+
+            Ambiguous(String cause) {
+                this.cause = cause;
+            }
+
+            String explain() {
+                return cause + " (rule " + name() + ")";
+            }
+        }
     }
 
     /**
@@ -55,7 +77,7 @@ final class Overlap {
      * @param doubts the lines whose text contradicts it
      */
     private record Reading(
-            int added, int doubts, boolean closes, Supplier<List<Line>> known, Supplier<List<Line>> fresh) {}
+            int added, int doubts, boolean closes, Supplier<List<Line>> repeated, Supplier<List<Line>> fresh) {}
 
     private final SourceStatement statement;
     private final StatedBalance closing;
@@ -86,15 +108,8 @@ final class Overlap {
         paired.ifPresent(readings::add);
         List<Reading> continuing = continuing(paired.filter(this::isInPlace).isPresent());
         for (Reading other : continuing) {
-            // A statement repeats the last stored lines or none, so it cannot end its known lines in the middle of the
-            // stored ones.
             if (paired.isEmpty()
-                    || other.added() != paired.get().added()
-                            && (other.added() == lines.size()
-                                    || continuing.size() <= MOST_TIES
-                                            && !beginsDay()
-                                            && known.entries()
-                                                    .endWith(other.known().get()))) {
+                    || (other.added() != paired.get().added() && repeatsLastOrNone(other, continuing.size()))) {
                 readings.add(other);
             }
         }
@@ -102,10 +117,21 @@ final class Overlap {
         if (readings.isEmpty()) {
             return new Result.Gap(gap());
         }
-        return choose(readings)
-                .filter(reading -> !isGuess(reading))
-                .<Result>map(reading -> new Result.Lines(reading.fresh().get(), reading.closes()))
-                .orElseGet(Result.Ambiguous::new);
+        Reading chosen = choose(readings).orElse(null);
+        if (chosen == null) {
+            return Result.Ambiguous.SEVERAL_READINGS;
+        }
+        return guess(chosen) instanceof Result.Ambiguous rule
+                ? rule
+                : new Result.Lines(chosen.fresh().get(), chosen.closes());
+    }
+
+    /** A statement repeats the last stored lines or none, so its repeated lines cannot end in the middle of the stored ones. */
+    private boolean repeatsLastOrNone(Reading reading, int readings) {
+        return reading.added() == lines.size()
+                || (readings <= MOST_TIES
+                        && !beginsDay()
+                        && known.entries().endWith(reading.repeated().get()));
     }
 
     /** Every line that can be a stored one is. This reading needs no order. */
@@ -166,14 +192,17 @@ final class Overlap {
         List<Line> all = statement.lines();
         int same = count(line -> line.likeness() == Likeness.SAME);
         boolean last = closing.amount() == known.atEnd();
-        return sum(all) == 0
-                        && hasOtherTexts()
-                        && (!last || closing.date().isBefore(known.latest()))
-                        && all.stream().map(SourceStatement::date).distinct().count() == 1
-                        && (last || known.dayClosed() && isReached(List.of()))
-                        && (same == 0 || !statement.isPart())
+        boolean cancelOutInOneDay = sum(all) == 0
+                && all.stream().map(SourceStatement::date).distinct().count() == 1;
+        boolean looksNew = hasOtherTexts() && (same == 0 || !statement.isPart());
+        return cancelOutInOneDay && looksNew && precedesLatestBalance(last)
                 ? Optional.of(new Reading(all.size(), same, last, List::of, () -> all))
                 : Optional.empty();
+    }
+
+    /** @param last whether the statement closes with the balance at the end of its day */
+    private boolean precedesLatestBalance(boolean last) {
+        return last ? closing.date().isBefore(known.latest()) : known.dayClosed() && isReached(List.of());
     }
 
     private Optional<Reading> choose(List<Reading> readings) {
@@ -187,12 +216,13 @@ final class Overlap {
         }
         if (best.size() == 1) {
             Reading only = best.getFirst();
-            List<Reading> others =
-                    readings.size() > MOST_TIES || readings.size() == 1 || isInPlace(only) && !isMoved(only)
-                            ? List.of()
-                            : readings.stream()
-                                    .filter(other -> !other.equals(only) && isInPlace(other))
-                                    .toList();
+            boolean unrivaled =
+                    readings.size() > MOST_TIES || readings.size() == 1 || (isInPlace(only) && !isMoved(only));
+            List<Reading> others = unrivaled
+                    ? List.of()
+                    : readings.stream()
+                            .filter(other -> !other.equals(only) && isInPlace(other))
+                            .toList();
             // The order of an unfinished day is the bank's own, so lines that it has elsewhere are other payments.
             return others.isEmpty()
                     ? Optional.of(only)
@@ -208,29 +238,34 @@ final class Overlap {
         return inPlace.size() == 1 ? Optional.of(inPlace.getFirst()) : Optional.empty();
     }
 
-    /** A part of a day may as well follow a gap, unless its texts or its order show which of its lines are known. */
-    private boolean isGuess(Reading reading) {
+    /**
+     * A part of a day may as well follow a gap, unless its texts or its order show which of its lines are repeated.
+     *
+     * @return why the reading is only a guess; null if it is certain
+     */
+    private Result.@Nullable Ambiguous guess(Reading reading) {
         if (!statement.isPart() && !statement.continued()) {
-            return false;
+            return null;
         }
-        List<Line> repeated = reading.known().get();
+        List<Line> repeated = reading.repeated().get();
         boolean fromStart = opening == known.beforeFirstDay();
         if (reading.doubts() > 0 && (!fromStart && !repeated.isEmpty() || doublesAnEntry(reading))) {
-            return true;
+            return Result.Ambiguous.TEXTS_CONTRADICT;
         }
         if (repeated.isEmpty()) {
-            return false;
+            return null;
         }
         if (reading.added() == 0) {
-            return hasOtherTexts() || statement.isPart() && !(fromStart && reading.closes()) && !isRecognized();
+            boolean needsTexts = statement.isPart() && !(fromStart && reading.closes());
+            return hasOtherTexts() || (needsTexts && !isRecognized()) ? Result.Ambiguous.NOT_RECOGNIZED : null;
         }
         boolean needsOrder =
                 hasOtherTexts() || !beginsDay() && count(line -> line.likeness() == Likeness.SAME) < repeated.size();
-        return !isInPlace(reading)
-                || needsOrder && !repeated.equals(statement.lines().subList(0, repeated.size()));
+        boolean repeatedComeFirst = repeated.equals(statement.lines().subList(0, repeated.size()));
+        return isInPlace(reading) && (repeatedComeFirst || !needsOrder) ? null : Result.Ambiguous.OUT_OF_ORDER;
     }
 
-    /** Whether it takes all lines for known, although the entries with their texts follow other balances. */
+    /** Whether the reading takes all lines as repeated, although the stored lines with the same texts are elsewhere in the day. */
     private boolean isMoved(Reading reading) {
         return reading.added() == 0
                 && opening != known.beforeFirstDay()
@@ -239,18 +274,19 @@ final class Overlap {
     }
 
     private boolean doublesAnEntry(Reading reading) {
-        long before = opening + sum(reading.known().get()) - known.beforeLastDay();
+        long before = opening + sum(reading.repeated().get()) - known.beforeLastDay();
         return known.entries()
                 .hasAnyInPlace(closing.date(), before, reading.fresh().get());
     }
 
+    /** Half of the texts suffice, because banks complete the texts of a few lines in a later report. */
     private boolean isRecognized() {
         return known.dayClosed() || 2 * count(line -> line.likeness() == Likeness.SAME) >= lines.size();
     }
 
     /** Whether the stored entries have its known lines where its opening balance puts them. */
     private boolean isInPlace(Reading reading) {
-        List<Line> repeated = reading.known().get();
+        List<Line> repeated = reading.repeated().get();
         if (opening == known.beforeFirstDay()) {
             return true;
         }

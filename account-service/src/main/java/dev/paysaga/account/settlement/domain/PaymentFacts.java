@@ -8,12 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What card payments know about a provider's lines. */
 public final class PaymentFacts {
+
+    /** These change a payment long after its capture, when only a callback or the provider's recent events would report them. */
+    public static final Set<Line.Kind> ASKED_KINDS =
+            Set.of(Line.Kind.REFUND, Line.Kind.REFUND_FAILURE, Line.Kind.DISPUTE, Line.Kind.DISPUTE_REVERSAL);
 
     /** The charge or refund, by the id of its balance transaction. */
     private final Map<String, String> references = new HashMap<>();
@@ -26,7 +31,16 @@ public final class PaymentFacts {
     /** The payment's currency, by the id of a refund or charge that has not succeeded. */
     private final Map<String, String> unpaid = new HashMap<>();
 
+    private final Set<UUID> unasked;
+
+    /** With no question to the provider outstanding. */
     public PaymentFacts(List<Snapshot> snapshots) {
+        this(snapshots, Set.of());
+    }
+
+    /** @param unasked the lines of {@link #ASKED_KINDS} about which the provider has yet to respond */
+    public PaymentFacts(List<Snapshot> snapshots, Set<UUID> unasked) {
+        this.unasked = unasked;
         for (Snapshot snapshot : snapshots) {
             String charge = snapshot.references().charge();
             link(snapshot.references().balanceTransaction(), charge);
@@ -79,6 +93,10 @@ public final class PaymentFacts {
                 && (snapshot.references().failureBalanceTransaction() instanceof String failure
                         ? !processed.test(failure)
                         : snapshot.status() == Snapshot.Status.PROCESSING);
+    }
+
+    boolean isUnasked(StatementLine line) {
+        return unasked.contains(line.id());
     }
 
     boolean isPendingRefund(StatementLine line) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds numbers in bank text. DEP-100 is a whole word in "/REMI/dep-100.", but not in "DEP-1001" or "DEP-100-2". */
 final class Words {
@@ -14,6 +15,11 @@ final class Words {
 
     static String folded(String text) {
         return Names.normalized(text).toUpperCase(Locale.ROOT);
+    }
+
+    /** Whether a number has no letter. A year, a postcode or a customer's number in a bank's text can then look the same. */
+    static boolean isBare(@Nullable String number) {
+        return number != null && number.codePoints().noneMatch(Character::isLetter);
     }
 
     /**

@@ -129,14 +129,22 @@ class ImportApi {
 
     @GetMapping(SOURCE + "/lines")
     @PreAuthorize(Scopes.OPS_READ)
-    @ApiOperation("Lists a source's lines in import order; after takes the last lineId of the previous page")
+    @ApiOperation(
+            "Lists a source's lines in import order, or newest first; from and to limit their booking dates, and after takes the last lineId of the previous page")
     Lines lines(
             @PathVariable String name,
             @RequestParam StatementLine.@Nullable Status status,
+            @RequestParam @Nullable String from,
+            @RequestParam @Nullable String to,
+            @RequestParam(defaultValue = "false") boolean newestFirst,
             @RequestParam @Nullable UUID after,
             @RequestParam(defaultValue = "100") int limit) {
         InvalidRequest.checkLimit(limit, MAX_PAGE_SIZE);
-        List<LineView> page = lines.list(sources.get(name).name(), status, after, limit + 1);
+        var fields = new SourceFields();
+        var filter = new LineStore.Filter(
+                status, fields.optionalDate("from", from), fields.optionalDate("to", to), newestFirst);
+        fields.check();
+        List<LineView> page = lines.list(sources.get(name).name(), filter, after, limit + 1);
         return new Lines(page.stream().limit(limit).toList(), page.size() > limit);
     }
 

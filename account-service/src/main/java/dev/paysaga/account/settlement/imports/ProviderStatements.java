@@ -166,7 +166,7 @@ final class ProviderStatements {
         }
     }
 
-    private static void sleep(Duration time) throws ProviderFailure {
+    static void sleep(Duration time) throws ProviderFailure {
         try {
             Thread.sleep(time);
         } catch (InterruptedException e) {

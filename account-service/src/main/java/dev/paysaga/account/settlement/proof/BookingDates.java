@@ -10,6 +10,8 @@ import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.SourceStore;
 import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.statements.Line;
+import java.sql.Connection;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -156,11 +159,16 @@ public final class BookingDates {
             from (%s) n join statement_sources s on s.name = n.source where s.start_date <= :last::date
             """.formatted(SettlementStatement.sources("and " + REACHES + " order by stated_on, seq desc"));
 
+    /** As long as the console and the command line wait for a file. */
+    private static final Duration LONGEST_QUERY = Duration.ofMinutes(5);
+
     private final JdbcClient jdbc;
+    private final JdbcOperations connections;
     private final SourceStore sources;
     private final LedgerStore ledger;
 
-    BookingDates(JdbcClient jdbc, SourceStore sources, LedgerStore ledger) {
+    BookingDates(JdbcClient jdbc, JdbcOperations connections, SourceStore sources, LedgerStore ledger) {
+        this.connections = connections;
         this.jdbc = jdbc;
         this.sources = sources;
         this.ledger = ledger;
@@ -184,8 +192,18 @@ public final class BookingDates {
         return jdbc.sql(IS_FINAL).param("last", day).query(Boolean.class).single();
     }
 
-    /** @param first the first day of the transfers and lines to read; {@link LocalDate#MIN} for all */
+    /**
+     * Also lets the queries of the caller's transaction take minutes, because they read everything since that day. The pool resets the timeout.
+     *
+     * @param first the first day of the transfers and lines to read; {@link LocalDate#MIN} for all
+     */
     public Map<String, Object> parameters(LocalDate first, ZoneId zone) {
+        jdbc.sql("set local statement_timeout = " + LONGEST_QUERY.toMillis()).update();
+        connections.execute((Connection connection) -> {
+            connection.setNetworkTimeout(
+                    Runnable::run, (int) LONGEST_QUERY.plusSeconds(10).toMillis());
+            return true;
+        });
         List<Source> all = sources.list();
         var names = new HashMap<ZoneId, String>();
         var parameters = new HashMap<String, Object>();

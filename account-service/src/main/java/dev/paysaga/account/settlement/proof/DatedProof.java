@@ -13,21 +13,16 @@ import dev.paysaga.statements.Line;
  */
 final class DatedProof {
 
-    /** What each of the ledger's own accounts has gained after the day. */
-    static final String LATER_GAINS = BookingDates.POSTED + """
-            select p.account_key, sum(p.gain)
-            from posted t, lateral (values (t.debit_account, t.amount), (t.credit_account, -t.amount)) p (account_key, gain)
-            where starts_with(p.account_key, '%s') group by 1
-            """.formatted(Account.key(Account.SYSTEM, ""));
-
     /**
-     * Defines {@code open_lines} and {@code open_transfers}: those that are open now, and those that a later posting or match has
-     * closed. The former also has reserves and unproven payouts.
+     * The only query that reads all later transfers. It returns three JSON values: what each of the ledger's own accounts has gained
+     * after the day, and the lines and transfers that are open now or that a later posting or match has closed. The lines include
+     * reserves and unproven payouts.
      */
-    private static final String OPEN = BookingDates.POSTED
+    static final String SINCE = BookingDates.POSTED
             + """
             , later as materialized (
-                select transfer_id, line_id, case '{suspense}' || currency when credit_account then amount when debit_account then -amount end as suspended
+                select transfer_id, line_id, case '{suspense}' || currency when credit_account then amount when debit_account then -amount end as suspended,
+                       debit_account, credit_account, amount
                 from posted
             ), matches as materialized (
                 select l.match_id from sources s, lateral (select match_id from statement_lines l where {recent} offset 0) l
@@ -57,11 +52,34 @@ final class DatedProof {
                           (select day from expected where transfer_id = e.offset_by),
                           (e.matched_at at time zone :zone)::date)) e
                 where day <= :last::date
+            ), gains as (
+                select p.account_key, sum(p.gain) as gain
+                from later t, lateral (values (t.debit_account, t.amount), (t.credit_account, -t.amount)) p (account_key, gain)
+                where starts_with(p.account_key, '{own}') group by 1
             )
-            """.replace("{suspense}", Account.suspense(""))
+            select (select coalesce(jsonb_object_agg(account_key, gain), '{}') from gains)::text as gains,
+                   (select coalesce(json_agg(l), '[]') from (
+                        select line_id, source, currency, kind, provider_id, provider_ref, gross, fee, in_suspense, day, work_order_id, status,
+                               is_posted, is_unproven, seen_at, match_id
+                        from open_lines) l)::text as open_lines,
+                   (select coalesce(json_agg(t), '[]') from open_transfers t)::text as open_transfers
+            """.replace("{own}", Account.key(Account.SYSTEM, ""))
+                    .replace("{suspense}", Account.suspense(""))
                     .replace("{recent}", BookingDates.RECENT)
                     .replace("{payouts}", SettlementStatement.PAYOUTS)
                     .replace("{suspended}", text(Status.SUSPENDED));
+
+    /** Starts a query that takes the last two values of {@link #SINCE}. */
+    private static final String OPEN = BookingDates.VIEWS + """
+            , open_lines as (
+                select * from json_to_recordset(:open_lines::json) l (
+                    line_id uuid, source text, currency text, kind text, provider_id text, provider_ref text, gross bigint, fee bigint, in_suspense numeric,
+                    day date, work_order_id uuid, status text, is_posted boolean, is_unproven boolean, seen_at timestamptz, match_id uuid)
+            ), open_transfers as (
+                select * from json_to_recordset(:open_transfers::json) t (
+                    transfer_id uuid, kind text, account_key text, source text, merchant_id text, currency text, amount bigint, reference text, expected_on date)
+            )
+            """;
 
     static final String OPEN_ITEMS = OPEN + ", "
             + OpenItemQuery.of(

@@ -26,7 +26,7 @@ class ProofApi {
     @ApiOperation("Compares the ledger with the balances that banks and providers state, now or at the end of a date")
     ProofOfCash get(@RequestParam @Nullable String date) {
         var fields = new SourceFields();
-        LocalDate day = date == null || date.isEmpty() ? null : fields.date("date", date);
+        LocalDate day = fields.optionalDate("date", date);
         fields.check();
         return proofs.read(day);
     }

@@ -30,6 +30,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the proof of cash in one snapshot. */
 @Component
@@ -104,8 +105,13 @@ final class ProofStore {
         Map<String, Object> parameters = dates.parameters(date.plusDays(1), zone);
         parameters.put("last", date);
         var later = new HashMap<String, BigInteger>();
-        jdbc.sql(DatedProof.LATER_GAINS).params(parameters).query(row -> {
-            later.put(row.getString(1), row.getBigDecimal(2).toBigIntegerExact());
+        jdbc.sql(DatedProof.SINCE).params(parameters).query(row -> {
+            JsonMapper.shared()
+                    .readTree(row.getString("gains"))
+                    .properties()
+                    .forEach(gain -> later.put(gain.getKey(), gain.getValue().bigIntegerValue()));
+            parameters.put("open_lines", row.getString("open_lines"));
+            parameters.put("open_transfers", row.getString("open_transfers"));
         });
         return position(later)
                 .prove(

@@ -200,7 +200,12 @@ public record AccountWorkOrder(
     public AccountWorkOrder described(WorkOrderOpened event) {
         Subject about = event.getSubject() instanceof WorkOrderSubject sent
                 ? new Subject(
-                        sent.getOrderId(), sent.getOutTradeNo(), sent.getCurrency(), sent.getAmount(), sent.getCause())
+                        sent.getOrderId(),
+                        sent.getOutTradeNo(),
+                        sent.getCurrency(),
+                        sent.getAmount(),
+                        sent.getCause(),
+                        sent.getReference())
                 : subject;
         return new AccountWorkOrder(
                 id, kind, orderId, merchantId, refundNo, currency, suspended, event.getDetail(), resolution, about);
@@ -233,7 +238,8 @@ public record AccountWorkOrder(
                                 subject.outTradeNo(),
                                 subject.currency(),
                                 subject.amount(),
-                                subject.cause()));
+                                subject.cause(),
+                                subject.reference()));
     }
 
     /** @throws NullPointerException if the work order is open */

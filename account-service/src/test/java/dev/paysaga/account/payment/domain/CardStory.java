@@ -103,6 +103,7 @@ final class CardStory {
             case "confirm" -> receive(new OrderConfirmed(ORDER, "m"));
             case "cancel" -> receive(new OrderCanceled(ORDER, "m", "REQUESTED"));
             case "replace" -> receive(new PageClosureRequested(ORDER, "m"));
+            case "expire" -> receive(new PageClosureRequested(ORDER, "m", true));
             case "refund" -> receive(PaymentExamples.refundRequested(words[1], Long.parseLong(words[2])));
             case "operator" ->
                 receive(new RefundRequested(

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
-import dev.paysaga.account.settlement.domain.Assignment.Shortfall;
-import dev.paysaga.account.settlement.domain.Assignment.Unconfirmed;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
+import dev.paysaga.account.settlement.domain.Unconfirmed.State;
 import dev.paysaga.statements.Line;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,13 +25,15 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * A payer's money arrives exact, short, in excess, in parts or combined, before or after the shop records it. An operator assigns
+ * A payer's money arrives exact, short, in excess, in parts or combined, before or after the shop records it. A stranger's line
+ * can have the same bare number. An operator assigns
  * suspended lines at random. {@code -Dpaysaga.months=10000} runs more cases.
  */
 class GeneratedPayersTest {
 
     private static final int CASES = Integer.getInteger("paysaga.months", 1000);
     private static final LocalDate DAY = LocalDate.of(2025, 3, 10);
+    private static final String STRANGERS = "Tax refund 2021";
     private static final Duration GRACE = Duration.ofDays(3);
     private static final Source BANK = new Source(
             "main",
@@ -53,21 +54,23 @@ class GeneratedPayersTest {
     @Test
     void a_wallet_never_gets_more_than_was_recorded_or_received() {
         for (int seed = 0; seed < CASES; seed++) {
-            var payer = new Payer(new Random(seed));
+            var payer = new Payer(new Random(seed), seed % 2 == 0 ? "DEP-" : "202");
 
             payer.live(true);
 
             assertThat(payer.wallet * payer.sign)
                     .as("seed %d: %s", seed, payer.story)
                     .isLessThanOrEqualTo(Math.max(payer.due, payer.received));
-            assertThat(payer.bank).as("seed %d: %s", seed, payer.story).isEqualTo(payer.received * payer.sign);
+            assertThat(payer.bank)
+                    .as("seed %d: %s", seed, payer.story)
+                    .isEqualTo((payer.received + payer.ofStranger) * payer.sign);
         }
     }
 
     @Test
     void without_an_operator_only_the_difference_stays_in_suspense() {
         for (int seed = 0; seed < CASES; seed++) {
-            var payer = new Payer(new Random(seed));
+            var payer = new Payer(new Random(seed), "DEP-");
 
             payer.live(false);
 
@@ -90,6 +93,7 @@ class GeneratedPayersTest {
         final List<String> story = new ArrayList<>();
         long due;
         long received;
+        long ofStranger;
         long wallet;
         long bank;
 
@@ -100,15 +104,15 @@ class GeneratedPayersTest {
         private final Map<UUID, Long> toFees = new HashMap<>();
         private Instant now = Instant.EPOCH;
 
-        Payer(Random random) {
+        Payer(Random random, String prefix) {
             this.random = random;
             this.sign = random.nextInt(4) == 0 ? -1 : 1;
             boolean combined = random.nextInt(3) == 0;
-            shopRecords("DEP-1", 100);
+            shopRecords(prefix + 1, 100);
             if (combined) {
-                shopRecords("DEP-2", 70);
+                shopRecords(prefix + 2, 70);
             }
-            String text = combined ? "Top-up DEP-1, DEP-2" : "Top-up DEP-1";
+            String text = "Top-up " + prefix + 1 + (combined ? ", " + prefix + 2 : "");
             long rest = due + new int[] {0, 0, -5, 5}[random.nextInt(4)];
             for (int parts = random.nextInt(3); parts > 0; parts--) {
                 long part = 22 + random.nextInt(3) * 4L;
@@ -116,6 +120,11 @@ class GeneratedPayersTest {
                 rest -= part;
             }
             bankReports(text, rest);
+            if (Words.isBare(prefix)) {
+                ofStranger = 400;
+                bankReports(STRANGERS, ofStranger);
+                received -= ofStranger;
+            }
         }
 
         void live(boolean withOperator) {
@@ -225,10 +234,15 @@ class GeneratedPayersTest {
                 return;
             }
             StatementLine line = suspended.get(random.nextInt(suspended.size()));
-            boolean toPayer = random.nextInt(3) > 0;
+            boolean toPayer = random.nextInt(3) > 0 && !line.text().equals(STRANGERS);
             if (toPayer
-                    && new Assignment(new AssignedLine(line.id(), line.text()), line.suspended())
-                            .objection(unconfirmed(line))
+                    && new Assignment(
+                                    new AssignedLine(line.id(), line.text()),
+                                    line.suspended(),
+                                    part(line),
+                                    Assignment.Origin.BANK,
+                                    "main")
+                            .objection(new Assignment.Facts(unconfirmed(line), Set.of(), false))
                             .isPresent()) {
                 return;
             }
@@ -238,12 +252,18 @@ class GeneratedPayersTest {
             lines.put(line.id(), line.with(Status.RESOLVED, line.matchId(), 0));
         }
 
+        private static Assignment.Part part(StatementLine line) {
+            return line.matchId() == null
+                    ? Assignment.Part.WHOLE
+                    : line.hasExcess() ? Assignment.Part.EXCESS : Assignment.Part.SHORTFALL;
+        }
+
         private List<Unconfirmed> unconfirmed(StatementLine except) {
             var found = new ArrayList<Unconfirmed>();
             for (ExpectedTransfer transfer : transfers.values()) {
                 String number = Objects.requireNonNull(transfer.reference());
                 if (transfer.matchId() == null) {
-                    found.add(new Unconfirmed(transfer.id(), number, transfer.amount(), Shortfall.UNMATCHED));
+                    found.add(new Unconfirmed(transfer.id(), State.UNMATCHED, number, transfer.amount()));
                 }
                 for (StatementLine line : lines.values()) {
                     long difference = toFees.getOrDefault(line.id(), line.suspended());
@@ -253,9 +273,9 @@ class GeneratedPayersTest {
                             && difference * sign < 0) {
                         found.add(new Unconfirmed(
                                 transfer.id(),
+                                line.suspended() == 0 ? State.WRITTEN_OFF : State.IN_SUSPENSE,
                                 number,
-                                -difference,
-                                line.suspended() == 0 ? Shortfall.WRITTEN_OFF : Shortfall.IN_SUSPENSE));
+                                -difference));
                     }
                 }
             }

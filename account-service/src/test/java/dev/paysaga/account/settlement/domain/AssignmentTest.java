@@ -1,0 +1,89 @@
+package dev.paysaga.account.settlement.domain;
+
+import static java.util.Objects.requireNonNullElse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.account.settlement.domain.Assignment.Facts;
+import dev.paysaga.account.settlement.domain.Assignment.Origin;
+import dev.paysaga.account.settlement.domain.Assignment.Part;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AssignmentTest {
+
+    private static final UUID LINE = new UUID(0, 1);
+    private static final UUID OTHER = new UUID(0, 2);
+
+    /** The account has one unconfirmed item of 100. A line that is matched with it has the text "2026 DEP-1". */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # text     | amount | part    | origin         | state           | number | objection
+            Thanks     |  100 | WHOLE     | BANK           | UNMATCHED       |       | Match the two
+            Thanks     |  100 | WHOLE     | CARD_PROVIDER  | UNMATCHED       | re_1  | Match the two
+            Thanks     |  100 | EXCESS    | BANK           | UNMATCHED       | DEP-1 | Match the two
+            Thanks     |  100 | SHORTFALL | BANK           | UNMATCHED       | DEP-1 |
+            Thanks     |   95 | WHOLE     | BANK           | UNMATCHED       | DEP-1 |
+            dep 1      |   95 | WHOLE     | BANK           | UNMATCHED       | DEP-1 | Match the two
+            dep 1      | -100 | WHOLE     | BANK           | UNMATCHED       | DEP-1 |
+            Tax 2026   |  400 | WHOLE     | BANK           | UNMATCHED       | 2026  | Match the two
+            Thanks     |  100 | WHOLE     | BANK           | OWED            |       | record that payment
+            Thanks     |   95 | WHOLE     | BANK           | OWED            |       |
+            Thanks     |  100 | WHOLE     | BANK           | IN_SUSPENSE     | DEP-1 | same account first
+            Thanks     |  100 | WHOLE     | BANK           | WRITTEN_OFF     | DEP-1 |
+            DEP-1      |   20 | WHOLE     | BANK           | WRITTEN_OFF     | DEP-1 | where that difference went
+            DEP-1      |   50 | WHOLE     | BANK           | OVERPAID        | DEP-1 |
+            2026       |   50 | WHOLE     | BANK           | OVERPAID        | 2026  | someone else
+            DEP-1      |  100 | WHOLE     | BANK           | MATCHED_BY_HAND | DEP-1 |
+            DEP-2      |  100 | WHOLE     | BANK           | MATCHED_BY_HAND | DEP-2 | someone else
+            2026       |  100 | WHOLE     | BANK           | MATCHED_BY_HAND | 2026  | someone else
+            Thanks     |  100 | WHOLE     | BANK           | AT_PROVIDER     |       |
+            Pay Pal    |  100 | WHOLE     | BANK           | AT_PROVIDER     |       | does not hold
+            Thanks     |   70 | WHOLE     | OTHER_PROVIDER | BYPASSED_CHARGE |       | does not hold
+            Thanks     |   70 | WHOLE     | BANK           | BYPASSED_CHARGE |       |
+            PayPal     |   70 | WHOLE     | BANK           | BYPASSED        |       |
+            Thanks     |  100 | WHOLE     | BANK           | BYPASSED        |       | does not hold
+            inv 4711   |  100 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 | paid in another way
+            INV-4711   |   40 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 |
+            INV-4711   |  100 | WHOLE     | BANK           | PAID_INVOICE    | INV-4711 | already paid
+            """)
+    void a_line_that_may_be_counted_already_is_refused_until_it_is_declared_other_money(
+            String text,
+            long amount,
+            Part part,
+            Origin origin,
+            Unconfirmed.State state,
+            @Nullable String number,
+            @Nullable String objection) {
+        var assignment = new Assignment(new AssignedLine(LINE, text), amount, part, origin, "main");
+        var items = List.of(new Unconfirmed(OTHER, state, number, 100, "2026 DEP-1"));
+
+        assertThat(assignment.objection(new Facts(items, Set.of(LINE), false)).orElse("allowed"))
+                .contains(requireNonNullElse(objection, "allowed"));
+        assertThat(assignment.objection(new Facts(items, Set.of(OTHER), false))).isEmpty();
+    }
+
+    @Test
+    void no_statement_of_an_operator_replaces_the_providers_response() {
+        var assignment =
+                new Assignment(new AssignedLine(LINE, "re_1"), -100, Part.WHOLE, Origin.CARD_PROVIDER, "stripe");
+
+        assertThat(assignment.objection(new Facts(List.of(), Set.of(LINE), true)))
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /REMI/inv-4711.       | INV4711
+            Rechnung INV 47 11 vom | INV4711
+            RE/2026/0042 Müller   | RE20260042
+            Счёт-12               | 12
+            """)
+    void a_reference_is_looked_up_in_any_spelling(String text, String lookup) {
+        assertThat(new AssignedLine(LINE, text).lookups()).contains(lookup);
+    }
+}
