@@ -1,6 +1,8 @@
 package dev.paysaga.order;
 
 import dev.paysaga.order.domain.Order;
+import dev.paysaga.order.domain.OtherPayments;
+import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.References;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
@@ -18,7 +20,20 @@ final class Attempts {
     /** Places an order whose number is free. Its reference, if it has one, must be locked. */
     static References.Placement place(Terms terms, LockedOrders orders, Cause cause, @Nullable String traceparent) {
         List<Order> earlier = orders.withReferenceOf(terms);
-        References.Placement placement = References.place(nextId(earlier), terms, earlier);
+        return store(References.place(nextId(earlier), terms, earlier), orders, cause, traceparent);
+    }
+
+    /** The order's reference must be locked. */
+    static Outcome paidAnotherWay(Order invoice, LockedOrders orders, Cause cause) {
+        List<Order> earlier = orders.withReferenceOf(invoice.terms());
+        return OtherPayments.obstacle(invoice, earlier)
+                .orElseGet(() -> new Outcome.Accepted(
+                        store(OtherPayments.place(nextId(earlier), invoice, earlier), orders, cause, null)
+                                .placed()));
+    }
+
+    private static References.Placement store(
+            References.Placement placement, LockedOrders orders, Cause cause, @Nullable String traceparent) {
         orders.place(placement.placed(), cause, traceparent);
         placement.steps().forEach(step -> record(step, orders, cause, traceparent));
         return placement;

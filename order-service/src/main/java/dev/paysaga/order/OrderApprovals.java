@@ -6,6 +6,7 @@ import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.request.OrderChange;
 import dev.paysaga.order.domain.request.ProposedChange;
+import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderQueries;
 import dev.paysaga.order.store.OrderStore;
 import dev.paysaga.saga.approval.Allowances;
@@ -49,8 +50,9 @@ public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
             return Optional.empty();
         }
         allowances.lock(actor);
-        Order order = lock(change).orElse(null);
-        if (order == null || !(change.decide(order) instanceof Outcome.Accepted)) {
+        LockedOrders orders = lock(change);
+        Order order = orders.find(change.orderId()).orElse(null);
+        if (order == null || !change.changes(order, orders.withReferenceOf(order.terms()))) {
             return Optional.empty();
         }
         var stake = new Stake(order.terms().currency(), change.stake(order));
@@ -97,16 +99,19 @@ public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
     @Override
     public void execute(ProposedChange proposed, String proposer) {
         OrderChange change = proposed.change();
-        Order order = lock(change).orElseThrow();
+        Order order = lock(change).find(change.orderId()).orElseThrow();
         if (voidReason(proposed, order.refunds().size(), order.balance()) instanceof String reason) {
             throw Problem.of(HttpStatus.CONFLICT, "proposal-void", reason);
         }
-        if (execute(change, Actor.operator(proposer)).orElseThrow() instanceof Outcome.Refused refused) {
+        if (execute(change, order, Actor.operator(proposer)).orElseThrow() instanceof Outcome.Refused refused) {
             throw Problem.of(HttpStatus.CONFLICT, "resolution-refused", refused.detail());
         }
     }
 
-    private Optional<Outcome> execute(OrderChange change, Actor actor) {
+    private Optional<Outcome> execute(OrderChange change, Order order, Actor actor) {
+        if (change.anotherWay() != null) {
+            return Optional.of(service.paidAnotherWay(order.terms(), actor));
+        }
         if (change.refund() != null) {
             return service.refund(
                     change.orderId(),
@@ -125,9 +130,10 @@ public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
         return service.cancel(change.orderId(), change.merchantId(), actor);
     }
 
-    private Optional<Order> lock(OrderChange change) {
-        return store.lock(change.orderId())
-                .find(change.orderId())
-                .filter(order -> order.merchantId().equals(change.merchantId()));
+    /** With its reference, whose lock must come before that of any row. Nothing if the merchant has no such order. */
+    private LockedOrders lock(OrderChange change) {
+        return queries.find(change.orderId(), change.merchantId())
+                .map(order -> store.lockWithReference(order.terms()))
+                .orElseGet(LockedOrders::none);
     }
 }

@@ -44,7 +44,7 @@ public record OrderProperties(@DefaultValue Deadlines deadlines) {
      *
      * @param start How long a card order can wait for its payment page; then it is canceled. After an interruption of events, no card deadline applies for this long.
      * @param payer How long the payer has to pay, unless the order sets timeoutSeconds; from 1m to 23h.
-     * @param grace How much longer the order waits for news of a payment. Keep it above account.cards.payer-poll, so that a lost callback does not cancel an order that was paid in time.
+     * @param grace How long the order then waits for the provider to close the page or report a payment. A payment that is found later is voided or refunded.
      * @param authorization How long an order stays AUTHORIZED if the provider gives no expiry time; then it is canceled.
      * @param provider How long a card order can be capturing or canceling; then a work order is opened.
      * @param refund How long a card order can be refunding; then a work order is opened.

@@ -145,6 +145,17 @@ public final class OrderService {
         return new Outcome.Accepted(placed);
     }
 
+    /** Records that the reference of the stored order with these terms was paid in another way. */
+    public Outcome paidAnotherWay(Terms terms, Actor actor) {
+        return inTransaction(() -> {
+            LockedOrders orders = store.lockWithReference(terms);
+            Outcome outcome = Attempts.paidAnotherWay(
+                    orders.find(terms.number()).orElseThrow(), orders, Cause.of("PaidAnotherWay", actor));
+            writer.save(orders);
+            return outcome;
+        });
+    }
+
     /** Cancels an order that is not confirmed yet. Empty if the merchant has no such order. */
     public Optional<Outcome> cancel(UUID orderId, String merchantId, Actor actor) {
         return decide(orderId, merchantId, "CancelOrder", Cause.of("CancelOrder", actor), Reactions::cancel);
@@ -179,7 +190,7 @@ public final class OrderService {
     }
 
     /**
-     * Cancels overdue orders that are not confirmed, and opens work orders about the others.
+     * Closes expired pages, cancels overdue orders that are not confirmed, and opens work orders about the others.
      *
      * @param delivery how this service's own events are delivered
      * @return whether there may be more overdue orders
@@ -196,7 +207,7 @@ public final class OrderService {
             var stuck = new ArrayList<UUID>();
             for (Order order : orders.all()) {
                 UUID cause = EventIds.derive(order.orderId(), SERVICE, "Overdue", order.version());
-                Decision timedOut = Reactions.timeOut(order);
+                Decision timedOut = Reactions.overdue(order);
                 orders.record(cause, OVERDUE, timedOut);
                 var events = new ArrayList<>(timedOut.events());
                 for (SpecificRecord event :

@@ -6,6 +6,10 @@ import dev.paysaga.events.SagaStuck;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
+import dev.paysaga.order.domain.OtherPayments;
+import dev.paysaga.order.domain.References;
+import dev.paysaga.order.domain.Terms;
+import dev.paysaga.order.store.OrderQueries;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrder.Resolution;
@@ -27,12 +31,15 @@ final class OrderWorkOrders {
 
     static final String STUCK = WorkOrderKind.SAGA_STUCK.name();
     private static final String DUPLICATE = WorkOrderKind.DUPLICATE_ORDER.name();
+    private static final String PAID_TWICE = WorkOrderKind.PAID_TWICE.name();
 
     private final WorkOrders workOrders;
     private final WorkOrderAnnouncer announcer;
     private final Operations operations;
+    private final OrderQueries queries;
 
-    OrderWorkOrders(WorkOrders workOrders, WorkOrderAnnouncer announcer, EventCatalog catalog) {
+    OrderWorkOrders(WorkOrders workOrders, WorkOrderAnnouncer announcer, EventCatalog catalog, OrderQueries queries) {
+        this.queries = queries;
         this.workOrders = workOrders;
         this.announcer = announcer;
         this.operations = catalog.operations();
@@ -110,8 +117,43 @@ final class OrderWorkOrders {
                 Map.of(id, subject(undone, undone.terms().outTradeNo(), canceled ? "CANCELED" : "CONFIRMED")));
     }
 
+    /** Opens a work order if this change shows that the order's reference may have two payments. */
+    void reportSecondPayment(Order before, Order after) {
+        Terms terms = after.terms();
+        if (OtherPayments.isPaidTwice(after) && !OtherPayments.isPaidTwice(before)) {
+            openPaidTwice(
+                    after,
+                    "ANOTHER_WAY",
+                    "was paid in another way, but the payer had just paid order "
+                            + after.attempt().waitsFor());
+        } else if (terms.reference() != null && References.isChargedBack(before) && !References.isChargedBack(after)) {
+            queries.list(terms.merchantId(), null, terms.reference(), null, 1).stream()
+                    .filter(newest -> newest.orderId().compareTo(after.orderId()) > 0)
+                    .forEach(newest -> openPaidTwice(
+                            after,
+                            "LATE_WIN",
+                            "has had further attempts, and the chargeback of order " + terms.outTradeNo()
+                                    + " is no longer final"));
+        }
+    }
+
+    private void openPaidTwice(Order order, String cause, String what) {
+        UUID id = EventIds.derive(order.orderId(), OrderService.SERVICE, PAID_TWICE, order.version());
+        String detail = "Reference " + order.terms().reference() + " " + what
+                + ". If two payments have arrived, return one. Close this work order with WRITE_OFF.";
+        announcer.openAll(
+                List.of(WorkOrder.about(id, PAID_TWICE, order.orderId(), order.merchantId(), detail)),
+                Map.of(id, subject(order, order.terms().outTradeNo(), cause)));
+    }
+
     private static Subject subject(Order order, String number, String cause) {
-        return new Subject(order.orderId(), number, order.terms().currency(), order.charged(), cause);
+        return new Subject(
+                order.orderId(),
+                number,
+                order.terms().currency(),
+                order.charged(),
+                cause,
+                order.terms().reference());
     }
 
     /** Resolves the work order of a command that was carried out. */

@@ -40,6 +40,7 @@ final class OrderWriter {
         orders.resolutions().forEach(workOrders::resolve);
         orders.noLongerStuck().forEach(workOrders::settleStuck);
         List<Change> changes = orders.changes();
+        changes.forEach(change -> workOrders.reportSecondPayment(change.before(), change.after()));
         AfterCommit.run(() -> changes.forEach(durations::record));
     }
 }

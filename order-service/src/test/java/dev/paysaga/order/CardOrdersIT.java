@@ -86,6 +86,8 @@ class CardOrdersIT extends OrderTestBase {
         expire(later);
         await(() -> state(later) == 50);
         assertThat(state(id)).as("during the grace period").isEqualTo(20);
+        await(() -> published(id).contains("PageClosureRequested"));
+        assertThat(get("/v1/orders/" + id).body()).doesNotContain("pay.example");
 
         jdbc.sql("update orders set deadline_at = now() - interval '90 seconds' where order_id = ?")
                 .param(id)

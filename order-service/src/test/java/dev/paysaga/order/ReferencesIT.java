@@ -12,7 +12,9 @@ import dev.paysaga.events.OrderQueued;
 import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.PaymentActionRequired;
+import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
+import dev.paysaga.events.PaymentDisputed;
 import dev.paysaga.events.PaymentProcessing;
 import dev.paysaga.events.PaymentVoided;
 import dev.paysaga.events.StockReleased;
@@ -337,6 +339,95 @@ class ReferencesIT extends OrderTestBase {
 
     private OrderRequested byKafka(String number) {
         return new OrderRequested(merchant, number, "wallet-1", "EUR", 600L, List.of(), null, null, null, "B-1");
+    }
+
+    @Test
+    void a_payment_in_another_way_closes_the_page_and_then_holds_the_reference() throws Exception {
+        UUID first = payable("T-1");
+
+        UUID record = paidAnotherWay(first);
+
+        assertThat(published(first)).containsExactly("OrderPlaced", "PageClosureRequested");
+        assertThat(order(attempt("T-2")).get("paidOrderId").asString()).isEqualTo(record.toString());
+        expire(record);
+        await(() -> published(record).contains("SagaStuck"));
+        poll(new PaymentDeclined(first, merchant, "REPLACED"));
+        end(first);
+        end(record);
+        assertThat(order(record).get("reason").asString()).isEqualTo("PAID_ANOTHER_WAY");
+        assertThat(order(attempt("T-3")).get("detail").asString()).contains("paid in another way");
+        assertThat(paidAnotherWay(first)).isEqualTo(record);
+        assertThat(openKinds()).isEmpty();
+    }
+
+    @Test
+    void staff_get_a_work_order_if_the_payer_had_just_paid_the_page() throws Exception {
+        UUID first = payable("T-1");
+        UUID record = paidAnotherWay(first);
+
+        poll(new PaymentCaptured(first, merchant, "EUR", 600L));
+
+        assertThat(order(record).get("paidOrderId").asString()).isEqualTo(first.toString());
+        assertThat(openKinds()).containsExactly("PAID_TWICE");
+        assertThat(problem(post("/v1/orders/" + first + "/paid-another-way", "")))
+                .isEqualTo("409 already-paid");
+        assertThat(problem(post("/v1/orders/" + place() + "/paid-another-way", "")))
+                .isEqualTo("409 no-reference");
+    }
+
+    @Test
+    void only_a_final_and_full_chargeback_frees_the_reference_and_a_late_win_is_reported() throws Exception {
+        UUID first = payable("T-1");
+        poll(new PaymentCaptured(first, merchant, "EUR", 600L));
+        poll(dispute(first, "needs_response", 600, 1));
+        assertThat(published(attempt("T-2"))).doesNotContain("OrderPlaced");
+        poll(dispute(first, "lost", 599, 2));
+        assertThat(published(attempt("T-3"))).doesNotContain("OrderPlaced");
+        poll(dispute(first, "lost", 600, 3));
+
+        UUID again = payable("T-4");
+
+        assertThat(order(first).at("/payerBalance/owedToPayer").asLong()).isEqualTo(-600);
+        poll(new PaymentCaptured(again, merchant, "EUR", 600L));
+        assertThat(order(first).at("/payerBalance/owedToPayer").asLong()).isZero();
+        assertThat(order(attempt("T-5")).get("paidOrderId").asString()).isEqualTo(again.toString());
+        assertThat(openKinds()).isEmpty();
+        poll(dispute(first, "won", 0, 4));
+        assertThat(openKinds()).containsExactly("PAID_TWICE");
+    }
+
+    @Test
+    void a_refusal_links_an_unpaid_voucher_also_after_its_cancellation() throws Exception {
+        UUID first = payable("T-1");
+        poll(new PaymentProcessing(
+                first, merchant, "EUR", 600L, "https://pay.example/voucher", Instant.parse("2030-01-01T00:00:00Z")));
+        assertThat(order(attempt("T-2")).toString())
+                .contains("ALREADY_PAID", "until 2030-01-01", "pay.example/voucher");
+
+        post("/v1/orders/" + first + "/cancel", "");
+        poll(released(first));
+
+        assertThat(order(attempt("T-3")).toString()).contains("would be refunded", "pay.example/voucher");
+        end(first);
+        assertThat(order(idOf("T-3")).has("instructionsUrl")).isFalse();
+        assertThat(published(attempt("T-4"))).containsExactly("OrderPlaced");
+    }
+
+    private PaymentDisputed dispute(UUID id, String status, long withdrawn, int version) {
+        return new PaymentDisputed(id, merchant, "du_1", status, "EUR", 600L, withdrawn, null, version);
+    }
+
+    private UUID paidAnotherWay(UUID id) throws Exception {
+        return UUID.fromString(json(post("/v1/orders/" + id + "/paid-another-way", ""))
+                .get("orderId")
+                .asString());
+    }
+
+    private List<String> openKinds() {
+        return jdbc.sql("select kind from work_orders where merchant_id = ? and status = 'OPEN'")
+                .param(merchant)
+                .query(String.class)
+                .list();
     }
 
     private UUID attempt(String number) throws Exception {

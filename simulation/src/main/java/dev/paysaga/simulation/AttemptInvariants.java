@@ -9,6 +9,7 @@ import dev.paysaga.explorer.Invariant;
 import dev.paysaga.explorer.View;
 import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.Order;
+import dev.paysaga.order.domain.OtherPayments;
 import dev.paysaga.simulation.PaymentInvariants.Saga;
 import dev.paysaga.simulation.ProviderBooks.Stage;
 import java.util.ArrayList;
@@ -29,6 +30,12 @@ final class AttemptInvariants {
         var all = new ArrayList<>(List.of(
                 always("one attempt at most is payable, held, processing or paid", AttemptInvariants::oneIsLive),
                 always(
+                        "a payment in another way counts only once no page can keep money",
+                        AttemptInvariants::anotherWayIsAlone),
+                atRest(
+                        "a payment in another way counts, or has a work order",
+                        each(AttemptInvariants::anotherWayIsNotLost)),
+                always(
                         "a replaced attempt is never charged",
                         each(saga -> has(saga, Cancellation.REPLACED)
                                         && (saga.captured()
@@ -44,7 +51,12 @@ final class AttemptInvariants {
         if (undisturbed) {
             all.add(atRest(
                     "one attempt is paid",
-                    world -> count(world, saga -> saga.status().isPaid() || saga.isProcessing()) == 1
+                    world -> count(
+                                            world,
+                                            saga -> saga.status().isPaid()
+                                                    || saga.isProcessing()
+                                                    || has(saga, Cancellation.PAID_ANOTHER_WAY))
+                                    == 1
                             ? null
                             : "none is"));
         }
@@ -54,6 +66,30 @@ final class AttemptInvariants {
     private static @Nullable String oneIsLive(View world) {
         long live = count(world, AttemptInvariants::isLive);
         return live > 1 ? live + " are" : null;
+    }
+
+    /** The invariants of cards check that a canceled order returns its money, or has a work order. */
+    private static @Nullable String anotherWayIsAlone(View world) {
+        boolean counts = count(world, saga -> has(saga, Cancellation.PAID_ANOTHER_WAY)) > 0;
+        Predicate<Saga> payable = saga ->
+                saga.payment().card() != null && CardInvariants.books(saga).stage() == Stage.OPEN;
+        return counts
+                        && count(
+                                        world,
+                                        saga -> isLive(saga)
+                                                && (payable.test(saga)
+                                                        || !saga.status().isCanceling()))
+                                > 0
+                ? "one can"
+                : null;
+    }
+
+    private static @Nullable String anotherWayIsNotLost(Saga saga) {
+        boolean decided = has(saga, Cancellation.PAID_ANOTHER_WAY) || has(saga, "CANCELED_BY_MERCHANT");
+        return saga.order()
+                .filter(order -> order.attempt().anotherWay() && !decided && !OtherPayments.isPaidTwice(order))
+                .map(order -> "it is " + order.status() + ", " + order.reason())
+                .orElse(null);
     }
 
     private static boolean isLive(Saga saga) {
@@ -71,7 +107,9 @@ final class AttemptInvariants {
 
     private static boolean wasPaid(Saga saga) {
         Stage stage = CardInvariants.books(saga).stage();
-        return saga.payment().status().canMoveMoney() || stage != Stage.OPEN && stage != Stage.PAGE_CLOSED;
+        return saga.order().orElseThrow().attempt().anotherWay()
+                || saga.payment().status().canMoveMoney()
+                || stage != Stage.OPEN && stage != Stage.PAGE_CLOSED;
     }
 
     private static @Nullable String alreadyPaidIsTrue(View world) {

@@ -7,10 +7,12 @@ import dev.paysaga.explorer.Command;
 import dev.paysaga.explorer.Step;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
+import dev.paysaga.order.domain.OtherPayments;
 import dev.paysaga.order.domain.Reactions;
 import dev.paysaga.order.domain.References;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.simulation.PaymentWorld.Option;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -93,13 +95,18 @@ class AttemptsRole extends ServiceRole {
     }
 
     /** @param attempts in the order in which the shop places them */
-    final List<Command> commands(List<Terms> attempts, boolean timeOuts, boolean cancellations) {
+    final List<Command> commands(List<Terms> attempts, PaymentWorld world) {
         return List.of(
                 command(
                         "shop places its next attempt",
                         1,
                         SYSTEM,
-                        (local, shared) -> placeNext(attempts, (Rows) shared)),
+                        (local, shared) -> placeNext(attempts, world.has(Option.ANOTHER_WAY), (Rows) shared)),
+                command(
+                        "page expires",
+                        world.has(Option.EXPIRY) ? 1 : 0,
+                        OUTSIDE,
+                        (local, shared) -> decide(local, shared, OrderRole::expire)),
                 command(
                         "relay publishes what another order has caused",
                         Command.UNLIMITED,
@@ -111,12 +118,12 @@ class AttemptsRole extends ServiceRole {
                                 .orElse(null)),
                 command(
                         "time-out",
-                        timeOuts ? 1 : 0,
+                        world.has(Option.IN_TIME) ? 0 : 1,
                         SYSTEM,
                         (local, shared) -> decide(local, shared, OrderRole::timeOut)),
                 command(
                         "merchant cancels",
-                        cancellations ? 1 : 0,
+                        world.has(Option.CANCEL) ? 1 : 0,
                         OUTSIDE,
                         (local, shared) -> decide(local, shared, OrderRole::cancel)));
     }
@@ -126,10 +133,16 @@ class AttemptsRole extends ServiceRole {
         return PaymentWorld.command(name, OrderRole.NAME, times, origin, decision);
     }
 
-    private Step placeNext(List<Terms> attempts, Rows rows) {
+    /** A refused record stores nothing, so an ordinary attempt takes its saga. */
+    private Step placeNext(List<Terms> attempts, boolean anotherWay, Rows rows) {
         int number = rows.byId().size();
         UUID orderId = EventIds.named(EventIds.time(SampleData.ORDER) + number, "simulated attempt");
-        References.Placement placement = place(orderId, attempts.get(number), rows.orders());
+        References.Placement placement = anotherWay
+                        && number == 1
+                        && OtherPayments.obstacle(rows.orders().getFirst(), rows.orders())
+                                .isEmpty()
+                ? OtherPayments.place(orderId, rows.orders().getFirst(), rows.orders())
+                : place(orderId, attempts.get(number), rows.orders());
         Rows next = rows.with(placement.placed());
         for (References.Step step : placement.steps()) {
             next = next.with(step.decision());

@@ -124,6 +124,16 @@ final class OrderRole extends ServiceRole {
                 .orElse(null);
     }
 
+    /** The first deadline of an order with a payment page. */
+    static @Nullable Step expire(Object local) {
+        return order(local)
+                .filter(order ->
+                        order.card().actionUrl() != null && !order.attempt().expired())
+                .map(Reactions::overdue)
+                .map(OrderRole::step)
+                .orElse(null);
+    }
+
     static @Nullable Step resend(Object local) {
         return order(local)
                 .map(Reactions::resend)

@@ -119,6 +119,8 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         PROMPT,
         /** A restore of all services may have lost a page with the order's number. */
         LOST_PAGE,
+        /** A payment page can expire. With IN_TIME, the provider always responds within the grace period. */
+        EXPIRY,
         /** Every callback is lost, and the provider's list of changes is not read. */
         NO_HINTS,
         /** A payment may be processing for a month. */
@@ -134,7 +136,9 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         /** The first attempt is a wallet order. */
         WALLET_FIRST,
         /** The last attempt is a wallet order. */
-        WALLET_LAST
+        WALLET_LAST,
+        /** The second attempt is the record of a payment in another way. */
+        ANOTHER_WAY
     }
 
     /**
@@ -319,8 +323,12 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         var all = new ArrayList<>(PaymentInvariants.all(
                 units, mixed ? SomeSagas.byMethod(ofCards, PaymentInvariants.ofWallets()) : ofMethod));
         if (has(Option.REFERENCE)) {
-            all.addAll(AttemptInvariants.all(
-                    has(Option.IN_TIME) && !has(Option.CANCEL) && !processing && faults.provider() == 0));
+            all.addAll(AttemptInvariants.all(has(Option.IN_TIME)
+                    && !has(Option.CANCEL)
+                    && !has(Option.EXPIRY)
+                    && !has(Option.DISPUTE)
+                    && !processing
+                    && faults.provider() == 0));
         }
         return all;
     }
@@ -334,7 +342,7 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
                                 && !(number == orders - 1 && has(Option.WALLET_LAST)),
                         "basket"))
                 .toList();
-        var commands = new ArrayList<>(role.commands(attempts, !has(Option.IN_TIME), has(Option.CANCEL)));
+        var commands = new ArrayList<>(role.commands(attempts, this));
         commands.addAll(ProviderRole.commands(this, new CardWorker()));
         return commands;
     }
@@ -402,6 +410,10 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
                 SYSTEM,
                 (local, shared) -> OrderRole.timeOut(local)));
 
+        if (has(Option.EXPIRY)) {
+            commands.add(
+                    command("page expires", OrderRole.NAME, 1, OUTSIDE, (local, shared) -> OrderRole.expire(local)));
+        }
         if (has(Option.REPEAT_REQUESTS)) {
             repeatedRequests(commands);
         }

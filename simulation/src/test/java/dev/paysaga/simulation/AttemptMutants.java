@@ -1,5 +1,6 @@
 package dev.paysaga.simulation;
 
+import static dev.paysaga.simulation.PaymentWorld.Option.ANOTHER_WAY;
 import static dev.paysaga.simulation.PaymentWorld.Option.CHECKOUT;
 import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
 import static dev.paysaga.simulation.PaymentWorld.Option.NO_REFUNDS;
@@ -11,6 +12,7 @@ import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
+import dev.paysaga.order.domain.OtherPayments;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.References;
 import dev.paysaga.order.domain.Terms;
@@ -31,6 +33,18 @@ final class AttemptMutants {
 
     static List<Mutant> all() {
         return List.of(
+                without(
+                        "a payment in another way waits until the page is closed",
+                        TWO.and(ANOTHER_WAY),
+                        new AttemptsRole() {
+                            @Override
+                            Optional<References.Step> dequeue(Order queued, Order earlier) {
+                                return queued.isQueued()
+                                        ? Optional.of(
+                                                new References.Step(References.DEQUEUE, OtherPayments.hold(queued)))
+                                        : Optional.empty();
+                            }
+                        }),
                 without("an order waits for the earlier one with its reference", TWO.and(NO_STOCK), new AttemptsRole() {
                     @Override
                     References.Placement place(UUID orderId, Terms terms, Collection<Order> earlier) {

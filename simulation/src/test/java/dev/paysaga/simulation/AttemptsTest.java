@@ -1,7 +1,10 @@
 package dev.paysaga.simulation;
 
+import static dev.paysaga.simulation.PaymentWorld.Option.ANOTHER_WAY;
 import static dev.paysaga.simulation.PaymentWorld.Option.CHECKOUT;
 import static dev.paysaga.simulation.PaymentWorld.Option.DEBIT;
+import static dev.paysaga.simulation.PaymentWorld.Option.DISPUTE;
+import static dev.paysaga.simulation.PaymentWorld.Option.EXPIRY;
 import static dev.paysaga.simulation.PaymentWorld.Option.IMMEDIATE;
 import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
 import static dev.paysaga.simulation.PaymentWorld.Option.NO_HINTS;
@@ -41,6 +44,30 @@ class AttemptsTest {
     @MethodSource("worlds")
     void no_interleaving_takes_money_for_two_attempts(PaymentWorld world) {
         settles(world);
+    }
+
+    static List<PaymentWorld> invoices() {
+        return List.of(
+                PaymentWorld.ofOneOrder().twoAttempts().and(ANOTHER_WAY),
+                TWO.and(ANOTHER_WAY, IN_TIME).orders(3),
+                TWO.and(ANOTHER_WAY, EXPIRY),
+                ANY_METHOD.and(ANOTHER_WAY, IN_TIME, NO_HINTS).providerFaults(1),
+                TWO.and(ANOTHER_WAY, IN_TIME, CHECKOUT, NO_REFUNDS, DEBIT).canceled());
+    }
+
+    @ParameterizedTest
+    @MethodSource("invoices")
+    void a_page_and_a_payment_in_another_way_never_both_count_without_a_work_order(PaymentWorld world) {
+        settles(world);
+    }
+
+    @Test
+    void an_expired_page_and_a_final_chargeback_free_the_reference() {
+        settles(PaymentWorld.ofOneCardOrder()
+                .and(EXPIRY, IN_TIME, CHECKOUT, IMMEDIATE, NO_HINTS)
+                .providerFaults(1));
+        settles(TWO.and(EXPIRY, IN_TIME, WALLET_LAST));
+        settles(TWO.units(2).and(DISPUTE, IN_TIME, WALLET_LAST));
     }
 
     static List<PaymentWorld> largeWorlds() {

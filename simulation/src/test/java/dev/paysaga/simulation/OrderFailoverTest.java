@@ -1,9 +1,11 @@
 package dev.paysaga.simulation;
 
+import static dev.paysaga.simulation.PaymentWorld.Option.ANOTHER_WAY;
 import static dev.paysaga.simulation.PaymentWorld.Option.CHECKOUT;
 import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_REFUND;
 import static dev.paysaga.simulation.PaymentWorld.Option.DEBIT;
 import static dev.paysaga.simulation.PaymentWorld.Option.DISPUTE;
+import static dev.paysaga.simulation.PaymentWorld.Option.EXPIRY;
 import static dev.paysaga.simulation.PaymentWorld.Option.FAILING_REFUNDS;
 import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
 import static dev.paysaga.simulation.PaymentWorld.Option.LATE_FAILURES;
@@ -42,6 +44,7 @@ class OrderFailoverTest {
                 WALLET.canceled().refunds(1).and(UNPUBLISHED),
                 PAID.providerFaults(1).and(MANUAL_CAPTURE),
                 PAID.refunds(1).and(FAILING_REFUNDS),
+                PAID.and(EXPIRY),
                 PAID.refunds(1).and(UNPUBLISHED),
                 PAID.and(DASHBOARD_REFUND, FAILING_REFUNDS));
     }
@@ -66,6 +69,7 @@ class OrderFailoverTest {
                 PAID.canceled().and(CHECKOUT, DEBIT),
                 WALLET.twoAttempts().wallet(4).and(IN_TIME),
                 PAID.twoAttempts(),
+                PAID.twoAttempts().and(ANOTHER_WAY),
                 PAID.refunds(2).and(PROMPT, LATE_FAILURES, UNEQUAL_RETURNS, STATING));
     }
 

@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Waits for the outcome of a cancellation, capture or refund that was accepted. */
+/** Waits for the outcome of a cancellation, capture, refund or payment in another way that was accepted. */
 @Component
 final class AwaitedChanges {
 
-    private static final Pattern PATH = Pattern.compile("/v1/orders/[^/]+/(cancel|captures|refunds)");
+    private static final Pattern PATH = Pattern.compile("/v1/orders/[^/]+/(cancel|captures|refunds|paid-another-way)");
 
     private final OrderOutcomeWaiter waiter;
     private final OrderQueries queries;
@@ -54,6 +54,8 @@ final class AwaitedChanges {
                                 order -> order.status() == OrderStatus.CAPTURING
                                         || order.status() == OrderStatus.CONFIRMED)
                         .map(OrderView::of);
+            case "paid-another-way" ->
+                await(orderId, atMost, order -> order.reason() == null).map(OrderView::of);
             case "refunds" -> awaitRefund(orderId, accepted.path("refundNo").asString(), atMost);
             default -> throw new IllegalArgumentException(path + " changes no order");
         };

@@ -84,10 +84,14 @@ class OrderApi {
                     + " A card order gets 202 as soon as it has a nextAction, or is PROCESSING")
     ResponseEntity<OrderView> place(@RequestBody OrderRequest request, Caller caller) {
         Terms terms = OrderProblems.requireValid(validator.validate(request, access.placingMerchant(caller)));
-        return switch (place(terms, caller)) {
+        return placed(place(terms, caller), terms.merchantId());
+    }
+
+    private ResponseEntity<OrderView> placed(Outcome outcome, String merchant) {
+        return switch (outcome) {
             case Outcome.Accepted(var decision) ->
-                accepted(existing(decision.order().orderId(), terms.merchantId()));
-            case Outcome.Repeated(var order) -> accepted(existing(order.orderId(), terms.merchantId()));
+                accepted(existing(decision.order().orderId(), merchant));
+            case Outcome.Repeated(var order) -> accepted(existing(order.orderId(), merchant));
             case Outcome.Refused refused -> throw OrderProblems.refused(refused);
         };
     }
@@ -118,6 +122,25 @@ class OrderApi {
                 new OrderChange(orderId, merchant, null, null),
                 caller,
                 () -> changed(orderId, merchant, service.cancel(orderId, merchant, caller.actor())));
+    }
+
+    @PostMapping("/{orderId}/paid-another-way")
+    @PreAuthorize(OrderAccess.MAY_CHANGE)
+    @ApiOperation(
+            value =
+                    "Records that the order's reference was paid outside Paysaga: closes its page, and returns a new order that holds the reference",
+            successStatus = 202,
+            problems = {ApprovalRequired.PROBLEM, "409 already-paid", "409 no-reference"},
+            headers =
+                    "Prefer: wait=N waits up to N seconds, at most 30, for the new order's reason: PAID_ANOTHER_WAY, or ALREADY_PAID if the payer"
+                            + " had just paid the page. The status stays 202")
+    ResponseEntity<OrderView> paidAnotherWay(@PathVariable UUID orderId, Caller caller) {
+        String merchant = access.merchant(orderId, caller);
+        Terms terms = existing(orderId, merchant).terms();
+        return access.executeOrPropose(
+                OrderChange.paidAnotherWay(orderId, merchant),
+                caller,
+                () -> placed(service.paidAnotherWay(terms, caller.actor()), merchant));
     }
 
     @PostMapping("/{orderId}/captures")

@@ -45,6 +45,8 @@ final class OrderProblems {
                     CAPTURE_NO_CONFLICT,
                     ORDER_NOT_REFUNDABLE,
                     ORDER_CHANGED,
+                    NO_REFERENCE,
+                    ALREADY_PAID,
                     REFUND_NO_CONFLICT -> HttpStatus.CONFLICT;
             case CAPTURE_LINES_INVALID,
                     REFUND_NOT_REPLACEABLE,

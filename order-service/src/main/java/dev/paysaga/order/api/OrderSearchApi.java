@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The operators' search in the orders of all merchants. It is a POST, because a search text can be personal data. */
@@ -22,6 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 class OrderSearchApi {
 
     private static final int LIMIT = 100;
+    private static final int PAGE_SIZE = 500;
 
     private final OrderQueries queries;
     private final ApprovalLimits limits;
@@ -42,7 +45,10 @@ class OrderSearchApi {
         }
     }
 
-    /** @param approvalLimit what one operator may decide alone in this currency within 24 hours; null without limits */
+    /**
+     * @param approvalLimit what one operator may decide alone in this currency within 24 hours; null without limits
+     * @param paidAgain the part of a chargeback that a later order with the reference has made good
+     */
     record OrderSummary(
             UUID orderId,
             String merchantId,
@@ -58,7 +64,10 @@ class OrderSearchApi {
             boolean disputed,
             Instant updatedAt,
             @Nullable Long approvalLimit,
-            @Nullable String reference) {}
+            @Nullable String reference,
+            @Nullable String reason,
+            long paidAgain,
+            boolean anotherWay) {}
 
     record OrderSummaries(List<OrderSummary> orders) {}
 
@@ -76,6 +85,15 @@ class OrderSearchApi {
         UUID[] ids = limited("orderIds", search.orderIds()).toArray(UUID[]::new);
         return new OrderSummaries(
                 queries.search(numbers, ids, LIMIT).stream().map(this::summary).toList());
+    }
+
+    @GetMapping("/v1/order-summaries")
+    @PreAuthorize("hasAnyAuthority('SCOPE_ops', 'SCOPE_ops:read')")
+    @ApiOperation("Lists 500 orders of all merchants, newest first; after takes the last orderId of the previous page")
+    OrderSummaries list(@RequestParam(required = false) @Nullable UUID after) {
+        return new OrderSummaries(queries.before(requireNonNullElse(after, new UUID(-1, -1)), PAGE_SIZE).stream()
+                .map(this::summary)
+                .toList());
     }
 
     private static <T extends @Nullable Object> List<T> limited(String field, @Nullable List<T> values) {
@@ -102,6 +120,9 @@ class OrderSearchApi {
                 stored.risk().disputed(),
                 order.updatedAt(),
                 limits.byUnit().isEmpty() ? null : limits.byUnit().getOrDefault(order.currency(), 0L),
-                order.reference());
+                order.reference(),
+                order.reason(),
+                order.payerBalance().owedToPayer() - stored.balance().owedToPayer(),
+                stored.attempt().anotherWay());
     }
 }

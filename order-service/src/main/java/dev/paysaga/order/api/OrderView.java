@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param review the provider's latest fraud review; null if there is none
  * @param payerBalance also of a canceled order
  * @param paidOrderId with the reason ALREADY_PAID, the order that has the payer's money
+ * @param instructionsUrl the voucher or bank instructions of that order, while they can take money
  */
 record OrderView(
         UUID orderId,
@@ -71,13 +72,17 @@ record OrderView(
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reference,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID paidOrderId) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID paidOrderId,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String instructionsUrl) {
 
     /** As {@link dev.paysaga.events.PayerBalance}. */
     record PayerBalance(long taken, long returned, long owedToPayer) {
 
-        static PayerBalance of(PaymentBalance balance) {
-            return new PayerBalance(balance.taken(), balance.returned(), balance.owedToPayer());
+        static PayerBalance of(StoredOrder order) {
+            PaymentBalance balance = order.balance();
+            return new PayerBalance(
+                    balance.taken(), balance.returned(), order.siblings().owedToPayer(balance));
         }
     }
 
@@ -207,8 +212,8 @@ record OrderView(
                 reason,
                 reason == null
                         ? null
-                        : paidOrderId != null
-                                ? Cancellation.alreadyPaid(paidOrderId)
+                        : Cancellation.ofQueued(reason, order.attempt(), order.siblings()) instanceof String queued
+                                ? queued
                                 : Cancellation.describe(
                                         reason, order.shortSku(), terms.payerAccountId(), terms.currency()),
                 terms.currency(),
@@ -227,9 +232,10 @@ record OrderView(
                 order.risk().atRisk(),
                 ReviewView.of(order.risk().review()),
                 order.risk().disputes().stream().map(DisputeView::of).toList(),
-                PayerBalance.of(order.balance()),
+                PayerBalance.of(order),
                 terms.reference(),
-                paidOrderId);
+                paidOrderId,
+                order.siblings().instructions() instanceof CardProgress.Instructions open ? open.url() : null);
     }
 
     /** The address of an order, for {@code Location}. */

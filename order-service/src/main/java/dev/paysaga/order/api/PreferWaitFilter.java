@@ -169,6 +169,9 @@ final class PreferWaitFilter extends OncePerRequestFilter {
         if (order.paidOrderId() instanceof UUID paid) {
             problem = problem.with("paidOrderId", paid);
         }
+        if (order.instructionsUrl() instanceof String url) {
+            problem = problem.with("instructionsUrl", url);
+        }
         return problem.with("orderId", order.orderId())
                 .with("reason", reason)
                 .withHeader(

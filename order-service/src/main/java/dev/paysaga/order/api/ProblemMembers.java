@@ -11,6 +11,14 @@ final class ProblemMembers implements ApiContribution {
 
     @Override
     public Map<String, Class<?>> problemMembers() {
-        return Map.of("orderId", UUID.class, "reason", String.class, "paidOrderId", UUID.class);
+        return Map.of(
+                "orderId",
+                UUID.class,
+                "reason",
+                String.class,
+                "paidOrderId",
+                UUID.class,
+                "instructionsUrl",
+                String.class);
     }
 }

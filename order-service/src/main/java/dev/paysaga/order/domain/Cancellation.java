@@ -1,6 +1,6 @@
 package dev.paysaga.order.domain;
 
-import java.util.UUID;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Describes to the merchant why an order was canceled, and names what was missing. */
@@ -9,6 +9,8 @@ public final class Cancellation {
     public static final String ALREADY_PAID = "ALREADY_PAID";
 
     public static final String REPLACED = "REPLACED";
+
+    public static final String PAID_ANOTHER_WAY = "PAID_ANOTHER_WAY";
 
     private Cancellation() {}
 
@@ -37,6 +39,7 @@ public final class Cancellation {
             case ALREADY_PAID ->
                 "The payer has already paid an order with this number or reference, which a restore has lost. Do not charge the payer again.";
             case REPLACED -> "A newer order with the same reference has replaced this one.";
+            case PAID_ANOTHER_WAY -> "The payer has paid outside Paysaga, so this reference takes no further payment.";
             case "PAYMENT_UNDECIDED" ->
                 "A restore may have lost a payment with this reference, and the provider has not confirmed that it is unpaid.";
             case "PAYMENT_TIMED_OUT" -> "The payer did not pay in time.";
@@ -50,10 +53,37 @@ public final class Cancellation {
         };
     }
 
-    /** Describes {@link #ALREADY_PAID} if the paid order is known. */
-    public static String alreadyPaid(UUID paidOrderId) {
-        return "Order " + paidOrderId
-                + " has the same reference, and the payer has paid it or is paying it. Do not charge the payer again.";
+    /** Describes the cancellation of an order that was queued behind another; null if that was not its cause. */
+    public static @Nullable String ofQueued(String reason, Attempt attempt, Siblings siblings) {
+        if (attempt.waitsFor() == null) {
+            return null;
+        }
+        String earlier = "Order " + attempt.waitsFor() + " has the same reference";
+        return switch (reason) {
+            case Reactions.TIMED_OUT ->
+                earlier
+                        + ", and was not closed in time. The payer may still be on a bank's page. Try again in a few minutes.";
+            case ALREADY_PAID -> earlier + alreadyPaid(attempt, siblings);
+            default -> null;
+        };
+    }
+
+    private static String alreadyPaid(Attempt attempt, Siblings siblings) {
+        if (attempt.anotherWay()) {
+            return ", and the payer had just paid it. If both payments arrive, return one of them.";
+        }
+        if (siblings.instructions() instanceof CardProgress.Instructions open) {
+            return ". It is not paid yet, but its voucher or bank instructions can take money until "
+                    + open.expiresAt().truncatedTo(ChronoUnit.SECONDS)
+                    + (siblings.canceled()
+                            ? ". That order is canceled, so such a payment would be refunded."
+                            : ". The payer can pay there.")
+                    + " A new attempt works once they have expired.";
+        }
+        return (siblings.anotherWay()
+                        ? ", which was paid in another way."
+                        : ", and the payer has paid it or is paying it.")
+                + " Do not charge the payer again.";
     }
 
     private static String product(@Nullable String sku) {

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * capture                refused                       CAPTURING,        refused                      refused          refused
  *                                                        CaptureRequested
  * cancel                 CANCELING, OrderCanceled      the same          refused                      refused          -  repeated
+ * the page expires       PageClosureRequested
  * deadline               CANCELING, OrderCanceled      the same          SagaStuck (3)                as for wallets   as for wallets
  * </pre>
  *
@@ -130,7 +131,8 @@ public final class CardReactions {
                         terms.currency(),
                         terms.amount(),
                         terms.notifyUrl(),
-                        terms.eventMetadata()));
+                        terms.eventMetadata(),
+                        terms.reference()));
     }
 
     private static CardProgress.@Nullable Instructions instructions(PaymentProcessing event) {
@@ -157,7 +159,8 @@ public final class CardReactions {
                             terms.notifyUrl(),
                             terms.eventMetadata(),
                             now.risk().eventAtRisk(),
-                            now.risk().reviewStatus()));
+                            now.risk().reviewStatus(),
+                            terms.reference()));
         }
         Order next = now.progressed(CAPTURING, held.capturing(AUTOMATIC_CAPTURE_NO, terms.lines()));
         return Decision.of(next, openRequest(next));
@@ -184,7 +187,8 @@ public final class CardReactions {
                         open.amount(),
                         event.getReason(),
                         terms.notifyUrl(),
-                        terms.eventMetadata()));
+                        terms.eventMetadata(),
+                        terms.reference()));
     }
 
     static Decision captured(PaymentCaptured event, Order now) {
@@ -229,7 +233,8 @@ public final class CardReactions {
                         terms.eventMetadata(),
                         dispute.open(),
                         next.atRisk(),
-                        now.with(next).balance().ofPayer()));
+                        now.with(next).balance().ofPayer(),
+                        terms.reference()));
     }
 
     static Decision reviewed(PaymentReviewed event, Order now) {
@@ -250,7 +255,8 @@ public final class CardReactions {
                         next.atRisk(),
                         terms.notifyUrl(),
                         terms.eventMetadata(),
-                        now.balance().ofPayer()));
+                        now.balance().ofPayer(),
+                        terms.reference()));
     }
 
     /** The request of a CAPTURING order. */

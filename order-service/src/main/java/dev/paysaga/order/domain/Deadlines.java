@@ -19,7 +19,7 @@ public record Deadlines(Duration unconfirmed, Duration unanswered, Card card) {
     /**
      * @param start until the payment page exists
      * @param payer until the payer has paid, unless the order has its own time-out
-     * @param grace after that, for news of a payment that was made in time
+     * @param grace after that, until the provider has closed the page or reported a payment
      * @param authorization until the merchant captures, unless the provider gives a time
      * @param provider while capturing or canceling
      * @param refund while refunding
@@ -37,10 +37,16 @@ public record Deadlines(Duration unconfirmed, Duration unanswered, Card card) {
     /** How long this order may stay in its state; null if it need not leave it. {@link #fixed} takes precedence. */
     public @Nullable Duration of(Order order) {
         CardTerms payment = order.terms().payment();
+        if (OtherPayments.isPending(order)) {
+            return card.provider;
+        }
         if (payment == null) {
             return of(order.status());
         }
         if (order.card().actionUrl() != null) {
+            if (order.attempt().expired()) {
+                return card.grace;
+            }
             Long seconds = payment.timeoutSeconds();
             return seconds == null ? card.payer : Duration.ofSeconds(seconds);
         }

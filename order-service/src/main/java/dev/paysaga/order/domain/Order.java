@@ -119,8 +119,8 @@ public record Order(
         return new Order(orderId, terms, OrderStatus.CREATED, null, Set.of(), List.of(), 1);
     }
 
-    static Order queued(UUID orderId, Terms terms, UUID waitsFor) {
-        return placed(orderId, terms).with(new Attempt(waitsFor, false), 1);
+    static Order queued(UUID orderId, Terms terms, Attempt attempt) {
+        return placed(orderId, terms).with(attempt, 1);
     }
 
     /** Whether the order waits for an earlier one with its reference, and has not published OrderPlaced. */
@@ -297,7 +297,7 @@ public record Order(
 
     /** In the same version, as part of another change. */
     Order waitingFor(UUID earlier) {
-        return with(new Attempt(earlier, false), version);
+        return with(Attempt.behind(earlier, attempt.anotherWay()), version);
     }
 
     private Order with(Attempt next, int inVersion) {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +64,10 @@ public final class PublishedHistory {
     /** The order as it was placed; empty without its OrderQueued or OrderPlaced. */
     public static Optional<Decision> placed(List<SpecificRecord> published) {
         return first(OrderQueued.class, published)
-                .map(event -> References.queue(event.getOrderId(), terms(event), event.getWaitsFor()))
+                .map(event -> References.queue(
+                        event.getOrderId(),
+                        terms(event),
+                        Attempt.behind(event.getWaitsFor(), Boolean.TRUE.equals(event.getAnotherWay()))))
                 .or(() -> first(OrderPlaced.class, published)
                         .map(event -> Reactions.place(event.getOrderId(), terms(event, published))));
     }
@@ -77,8 +79,8 @@ public final class PublishedHistory {
     /** A published order whose number was given to another one meanwhile. It gets a number of its own, so that it can be undone. */
     public static Decision asDuplicate(Order placed) {
         Terms terms = placed.terms().with("duplicate-" + placed.orderId(), null);
-        return placed.attempt().waitsFor() instanceof UUID earlier
-                ? References.queue(placed.orderId(), terms, earlier)
+        return placed.attempt().waitsFor() != null
+                ? References.queue(placed.orderId(), terms, placed.attempt())
                 : Reactions.place(placed.orderId(), terms);
     }
 
@@ -140,7 +142,7 @@ public final class PublishedHistory {
         }
         return switch (published) {
             case OrderPlaced e -> now.attempt().waitsFor() == null ? now : now.with(Attempt.NONE);
-            case PageClosureRequested e -> now.attempt().replaced() ? now : now.with(Attempt.REPLACED);
+            case PageClosureRequested e -> closureRequested(e, now);
             case OrderAuthorized e ->
                 now.status().awaitsFunds()
                         ? now.progressed(OrderStatus.AUTHORIZED, CardProgress.authorized(e.getCaptureBefore()))
@@ -238,6 +240,12 @@ public final class PublishedHistory {
                 event.getWithdrawn(),
                 event.getDueBy(),
                 event.getVersion());
+    }
+
+    private static Order closureRequested(PageClosureRequested event, Order now) {
+        Attempt next =
+                Boolean.TRUE.equals(event.getExpired()) || now.attempt().expired() ? Attempt.EXPIRED : Attempt.REPLACED;
+        return next.equals(now.attempt()) ? now : now.with(next);
     }
 
     private static Order captureRequested(CaptureRequested event, Order now) {

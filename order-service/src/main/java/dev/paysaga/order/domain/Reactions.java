@@ -101,6 +101,7 @@ public final class Reactions {
 
     private static final String CANCELED_BY_MERCHANT = "CANCELED_BY_MERCHANT";
     static final String TIMED_OUT = "TIMED_OUT";
+    private static final String PAYMENT_TIMED_OUT = "PAYMENT_TIMED_OUT";
 
     /** The events that this service handles. Its subscriptions, the simulation and the generated documents derive from this list. */
     public static final Handlers<Order, Decision> HANDLERS = Handlers.<Order, Decision>none()
@@ -109,7 +110,7 @@ public final class Reactions {
             .on(StockCommitted.class, (e, now) -> recordCompletion(e, STOCK_COMMITTED, now))
             .on(StockReleased.class, Reactions::released)
             .on(PaymentAuthorized.class, Reactions::authorized)
-            .on(PaymentDeclined.class, (e, now) -> rejected(e, e.getReason(), null, now))
+            .on(PaymentDeclined.class, Reactions::declined)
             .on(PaymentCaptured.class, Reactions::captured)
             .on(PaymentVoided.class, (e, now) -> recordUndo(e, PAYMENT_VOIDED, now))
             .on(RefundCompleted.class, RefundReactions::completed)
@@ -190,11 +191,21 @@ public final class Reactions {
         };
     }
 
-    /** The deadline of an order that is not confirmed has passed. */
+    /** An order's deadline has passed. A payment page is closed first, so that the provider decides whether the payer was in time. */
+    public static Decision overdue(Order now) {
+        return now.card().actionUrl() != null && !now.attempt().expired()
+                ? References.closingPage(now.with(Attempt.EXPIRED))
+                : timeOut(now);
+    }
+
+    /** Cancels an order that is not confirmed. */
     public static Decision timeOut(Order now) {
+        if (OtherPayments.isPending(now)) {
+            return Decision.withoutEvents(now);
+        }
         return switch (now.status()) {
             case CREATED, STOCK_RESERVED ->
-                startCanceling(now, now.card().actionUrl() == null ? TIMED_OUT : "PAYMENT_TIMED_OUT", null);
+                startCanceling(now, now.card().actionUrl() == null ? TIMED_OUT : PAYMENT_TIMED_OUT, null);
             case AUTHORIZED -> startCanceling(now, "AUTHORIZATION_EXPIRED", null);
             case PROCESSING, CAPTURING, CONFIRMED, PAID, CANCELING, CANCELED, REFUNDING, PARTIALLY_REFUNDED, REFUNDED ->
                 Decision.withoutEvents(now);
@@ -208,16 +219,18 @@ public final class Reactions {
      * @param since when it entered its state, by the database's clock
      */
     public static Decision stuck(Order now, Instant since) {
-        return switch (now.status()) {
-            case PROCESSING, CAPTURING, CONFIRMED, CANCELING, REFUNDING ->
-                Decision.of(
-                        now,
-                        new SagaStuck(
-                                now.orderId(), now.merchantId(), now.status().name(), since));
-            case CREATED, STOCK_RESERVED, AUTHORIZED, PAID, CANCELED, PARTIALLY_REFUNDED, REFUNDED ->
-                Decision.withoutEvents(now);
+        boolean isStuck = switch (now.status()) {
+            case PROCESSING, CAPTURING, CONFIRMED, CANCELING, REFUNDING -> true;
+            case CREATED -> OtherPayments.isPending(now);
+            case STOCK_RESERVED, AUTHORIZED, PAID, CANCELED, PARTIALLY_REFUNDED, REFUNDED -> false;
             case UNSEEN -> throw noSuchState(now);
         };
+        return isStuck
+                ? Decision.of(
+                        now,
+                        new SagaStuck(
+                                now.orderId(), now.merchantId(), now.status().name(), since))
+                : Decision.withoutEvents(now);
     }
 
     /** Publishes the requests of a stuck order again. Services that have decided them repeat their answers. */
@@ -229,7 +242,8 @@ public final class Reactions {
             case CONFIRMED -> Decision.of(now.nextVersion(), confirmed(now));
             case CANCELING -> Decision.of(now.nextVersion(), canceled(now));
             case REFUNDING -> new Decision(now.nextVersion(), RefundReactions.openRequests(now));
-            case CREATED, STOCK_RESERVED, AUTHORIZED, PAID, CANCELED, PARTIALLY_REFUNDED, REFUNDED ->
+            case CREATED -> Decision.withoutEvents(OtherPayments.isPending(now) ? now.nextVersion() : now);
+            case STOCK_RESERVED, AUTHORIZED, PAID, CANCELED, PARTIALLY_REFUNDED, REFUNDED ->
                 Decision.withoutEvents(now);
             case UNSEEN -> throw noSuchState(now);
         };
@@ -249,6 +263,12 @@ public final class Reactions {
         return new ImpossibleTransition(
                 OrderStatus.UNSEEN + " (there is no order " + orderId + ")",
                 event.getSchema().getName());
+    }
+
+    /** Release 0.5.0 of account-service takes every closure for a replacement. */
+    private static Decision declined(PaymentDeclined event, Order now) {
+        boolean expired = now.attempt().expired() && event.getReason().equals(Cancellation.REPLACED);
+        return rejected(event, expired ? PAYMENT_TIMED_OUT : event.getReason(), null, now);
     }
 
     private static Decision rejected(SpecificRecord event, String reason, @Nullable String shortSku, Order now) {
@@ -372,7 +392,8 @@ public final class Reactions {
                 terms.eventMetadata(),
                 now.risk().eventAtRisk(),
                 now.risk().reviewStatus(),
-                now.balance().ofPayer()));
+                now.balance().ofPayer(),
+                terms.reference()));
         events.addAll(RefundReactions.deferred(now));
         return new Decision(now, events);
     }
@@ -387,7 +408,8 @@ public final class Reactions {
                 terms.notifyUrl(),
                 terms.eventMetadata(),
                 now.balance().ofPayer(),
-                now.attempt().paidOrderId(now.reason()));
+                now.attempt().paidOrderId(now.reason()),
+                terms.reference());
     }
 
     static ImpossibleTransition impossible(SpecificRecord event, Order now) {

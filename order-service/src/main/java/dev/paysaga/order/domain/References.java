@@ -23,14 +23,14 @@ import java.util.function.Predicate;
  * is an unconfirmed wallet order            CANCELING, REPLACED                           waits
  * is a card order that awaits its payer     PageClosureRequested, once it has a page (1)  waits
  * is CANCELING                              -                                             waits
- * is CANCELED                               -                                             OrderPlaced
+ * is CANCELED, or charged back in full      -                                             OrderPlaced
  * has the payer's money, in any status (2)  -                                             CANCELING, ALREADY_PAID
  * </pre>
  *
  * <ol>
  *   <li>Not OrderCanceled, which would refund a payment that the payer has just made. Only the provider knows whether the page is
  *       unpaid, so account-service decides: it declines the payment with REPLACED, or the order continues.
- *   <li>Processing, held or captured. A paid order keeps its reference after a refund, because a refund can still fail.
+ *   <li>Processing, held, captured or {@link OtherPayments paid in another way}. A paid order keeps its reference after a refund, because a refund can still fail.
  * </ol>
  */
 public final class References {
@@ -51,25 +51,35 @@ public final class References {
 
     /** @param earlier the orders with the same reference; those that are CANCELED and never had money can be left out */
     public static Placement place(UUID orderId, Terms terms, Collection<Order> earlier) {
-        var steps = new ArrayList<Step>();
-        earlier.stream()
-                .filter(Order::isQueued)
-                .forEach(queued -> replace(queued).ifPresent(steps::add));
-        Order first = newest(earlier, References::hasMoney)
+        return newest(earlier, References::hasMoney)
                 .or(() -> newest(earlier, References::isLive))
-                .orElse(null);
-        if (first == null) {
-            return new Placement(Reactions.place(orderId, terms), steps);
+                .map(first -> placeBehind(first, orderId, terms, false, earlier))
+                .orElseGet(() -> new Placement(Reactions.place(orderId, terms), replaceQueued(earlier)));
+    }
+
+    static Placement placeBehind(
+            Order first, UUID orderId, Terms terms, boolean anotherWay, Collection<Order> earlier) {
+        var steps = new ArrayList<>(replaceQueued(earlier));
+        Decision queued = queue(orderId, terms, Attempt.behind(first.orderId(), anotherWay));
+        if (!first.isQueued()) {
+            replace(first).ifPresent(steps::add);
         }
-        Decision queued = queue(orderId, terms, first.orderId());
-        replace(first).ifPresent(steps::add);
         dequeue(queued.order(), first).ifPresent(steps::add);
         return new Placement(queued, steps);
     }
 
+    private static List<Step> replaceQueued(Collection<Order> earlier) {
+        return earlier.stream()
+                .filter(Order::isQueued)
+                .flatMap(queued -> replace(queued).stream())
+                .toList();
+    }
+
     /** Empty if the order is past replacing, or was replaced before. */
     public static Optional<Step> replace(Order now) {
-        if (!now.status().awaitsFunds() || now.attempt().replaced()) {
+        if (!now.status().awaitsFunds()
+                || now.attempt().replaced()
+                || now.attempt().anotherWay()) {
             return Optional.empty();
         }
         if (now.isQueued() || !now.terms().isCard()) {
@@ -78,16 +88,21 @@ public final class References {
         return Optional.of(new Step(REPLACE, closingPage(now.with(Attempt.REPLACED))));
     }
 
-    /** The steps of the orders that are queued behind this one. Only a recovery leaves several, and then the newest replaces the others. */
+    /** The steps of the orders that are queued behind this one. Only a recovery leaves several, and then a payment in another way, or else the newest, replaces the others. */
     public static List<Step> dequeueBehind(Order earlier, Collection<Order> orders) {
         List<Order> newestFirst = orders.stream()
                 .filter(order -> order.isQueued()
                         && earlier.orderId().equals(order.attempt().waitsFor()))
-                .sorted(Comparator.comparing(Order::orderId).reversed())
+                .sorted(Comparator.comparing(OtherPayments::isPending)
+                        .thenComparing(Order::orderId)
+                        .reversed())
                 .toList();
         var steps = new ArrayList<Step>();
         for (Order order : newestFirst) {
-            (order.equals(newestFirst.getFirst()) ? dequeue(order, earlier) : replace(order)).ifPresent(steps::add);
+            (order.equals(newestFirst.getFirst()) || OtherPayments.isPending(order)
+                            ? dequeue(order, earlier)
+                            : replace(order))
+                    .ifPresent(steps::add);
         }
         return steps;
     }
@@ -97,10 +112,13 @@ public final class References {
         if (!now.isQueued() || !earlier.orderId().equals(now.attempt().waitsFor())) {
             return Optional.empty();
         }
+        if (now.attempt().anotherWay()) {
+            return OtherPayments.dequeue(now, earlier);
+        }
         if (hasMoney(earlier)) {
             return Optional.of(new Step(DEQUEUE, alreadyPaid(now)));
         }
-        return earlier.status() == OrderStatus.CANCELED ? Optional.of(new Step(DEQUEUE, start(now))) : Optional.empty();
+        return hasEnded(earlier) ? Optional.of(new Step(DEQUEUE, start(now))) : Optional.empty();
     }
 
     public static Decision start(Order queued) {
@@ -116,9 +134,9 @@ public final class References {
         return hasMoney(order) || order.status().awaitsFunds();
     }
 
-    static Decision queue(UUID orderId, Terms terms, UUID waitsFor) {
+    static Decision queue(UUID orderId, Terms terms, Attempt attempt) {
         return Decision.of(
-                Order.queued(orderId, terms, waitsFor),
+                Order.queued(orderId, terms, attempt),
                 new OrderQueued(
                         orderId,
                         terms.merchantId(),
@@ -131,30 +149,50 @@ public final class References {
                         terms.eventMetadata(),
                         terms.notifyUrl(),
                         requireNonNull(terms.reference()),
-                        waitsFor));
+                        requireNonNull(attempt.waitsFor()),
+                        attempt.anotherWay() ? true : null));
     }
 
     /** Requests the closure of a replaced order's page. An earlier request could overtake the payment that it is about. */
     static Decision closingPage(Order next) {
         return next.attempt().replaced() && next.card().actionUrl() != null
-                ? Decision.of(next, new PageClosureRequested(next.orderId(), next.merchantId()))
+                ? Decision.of(
+                        next,
+                        new PageClosureRequested(
+                                next.orderId(),
+                                next.merchantId(),
+                                next.attempt().expired() ? true : null))
                 : Decision.withoutEvents(next);
     }
 
     static boolean hasMoney(Order order) {
+        if (OtherPayments.holdsReference(order)) {
+            return true;
+        }
         if (!order.status().isCanceling()) {
-            return !order.status().awaitsFunds();
+            return !order.status().awaitsFunds() && !isChargedBack(order);
         }
         PaymentBalance balance = order.balance();
         return order.card().processing() || balance.taken() > balance.returned();
     }
 
-    private static boolean isLive(Order order) {
-        return order.attempt().waitsFor() == null && order.status() != OrderStatus.CANCELED;
+    /** Whether decided disputes or a returned debit have taken back a confirmed order's whole payment. */
+    public static boolean isChargedBack(Order order) {
+        return order.status().isConfirmed()
+                && order.risk().withdrawn() >= Math.max(1, order.charged())
+                && order.risk().disputes().stream().noneMatch(Risk.Dispute::open);
+    }
+
+    static boolean hasEnded(Order order) {
+        return order.status() == OrderStatus.CANCELED || isChargedBack(order);
+    }
+
+    static boolean isLive(Order order) {
+        return order.attempt().waitsFor() == null && !hasEnded(order);
     }
 
     /** During a recovery, an older order can still look live although its successor has started. */
-    private static Optional<Order> newest(Collection<Order> orders, Predicate<Order> condition) {
+    static Optional<Order> newest(Collection<Order> orders, Predicate<Order> condition) {
         return orders.stream().filter(condition).max(Comparator.comparing(Order::orderId));
     }
 }

@@ -261,7 +261,8 @@ public final class RefundReactions {
                 refundedAmount,
                 terms.notifyUrl(),
                 terms.eventMetadata(),
-                now.balance().ofPayer());
+                now.balance().ofPayer(),
+                terms.reference());
     }
 
     private static OrderRefundFailed refundFailed(Refund refund, long refundedAmount, Order now) {
@@ -278,7 +279,8 @@ public final class RefundReactions {
                 terms.eventMetadata(),
                 terms.isCard() ? Long.valueOf(refundedAmount) : null,
                 refund.providerReason(),
-                now.balance().ofPayer());
+                now.balance().ofPayer(),
+                terms.reference());
     }
 
     private static ImpossibleTransition impossible(SpecificRecord event, Refund refund, Order now) {

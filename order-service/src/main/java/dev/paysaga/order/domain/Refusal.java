@@ -25,5 +25,9 @@ public enum Refusal {
     /** Together with all units that came back or may still come back, it exceeds the committed units. */
     RESTOCK_EXCEEDS_COMMITTED,
     /** The order has reached the highest number of refunds, failed ones included. */
-    TOO_MANY_REFUNDS
+    TOO_MANY_REFUNDS,
+    /** Only an order with a reference can be paid in another way. */
+    NO_REFERENCE,
+    /** An order with the reference has the payer's money. */
+    ALREADY_PAID
 }

@@ -64,7 +64,8 @@ final class ReportedRefunds {
                         next.balance().ofPayer(),
                         event.getVersion(),
                         terms.notifyUrl(),
-                        terms.eventMetadata()));
+                        terms.eventMetadata(),
+                        terms.reference()));
     }
 
     private static boolean fits(long amount, Order now) {

@@ -1,6 +1,5 @@
 package dev.paysaga.order.store;
 
-import dev.paysaga.order.domain.Deadlines;
 import dev.paysaga.order.domain.OrderStatus;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +19,6 @@ public final class DeadlineStore {
               and order_id = any(array(select order_id from %s w
                                        where case when card then ? else state = any(?) end
                                          and deadline_at <= now() - ? * interval '1 millisecond'
-                                         and not (payable and deadline_at > now() - ? * interval '1 millisecond')
                                        order by deadline_at
                                        limit ?))
             order by deadline_at
@@ -29,31 +27,22 @@ public final class DeadlineStore {
 
     private final JdbcOperations jdbc;
     private final OrderReader reader;
-    private final Duration grace;
 
-    DeadlineStore(JdbcOperations jdbc, OrderReader reader, Deadlines deadlines) {
+    DeadlineStore(JdbcOperations jdbc, OrderReader reader) {
         this.jdbc = jdbc;
         this.reader = reader;
-        this.grace = deadlines.card().grace();
     }
 
     /**
      * Locks orders whose deadline passed at least so long ago, oldest first. Orders that another transaction
-     * has locked are skipped. An order with a payment page gets the grace period in addition.
+     * has locked are skipped.
      *
      * @param states of the wallet orders
      * @param cards whether to include card orders, in any state
      */
     public LockedOrders lockOverdue(Set<OrderStatus> states, boolean cards, Duration ago, int limit) {
         return reader.withRefunds(
-                reader.lock(
-                        OVERDUE,
-                        cards,
-                        OrderStates.codes(states),
-                        ago.toMillis(),
-                        grace.plus(ago).toMillis(),
-                        limit),
-                Map.of());
+                reader.lock(OVERDUE, cards, OrderStates.codes(states), ago.toMillis(), limit), Map.of());
     }
 
     /** Removes the deadline of these orders: each has an open work order. */

@@ -1,7 +1,9 @@
 package dev.paysaga.order.store;
 
+import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.RefundStatus;
+import dev.paysaga.order.domain.Siblings;
 import dev.paysaga.saga.Coded;
 import dev.paysaga.saga.jdbc.Rows;
 import dev.paysaga.saga.state.Actor;
@@ -19,6 +21,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads orders for answers and metrics, without locks. */
 @Component
@@ -34,8 +37,23 @@ public final class OrderQueries {
                     RefundStatus.REQUESTED.code(),
                     RefundStatus.SUSPENDED.code());
 
+    /** As JSON. Only an order that was refused as paid, or that has a dispute or review, takes a lookup. */
+    private static final String SIBLINGS = """
+            , case when reason = '%s' then (
+                       select jsonb_build_object('instructions', coalesce(p.instructions, p.canceled_instructions), 'canceled', p.reason is not null,
+                                                 'anotherWay', p.another_way, 'paidAgain', 0)
+                       from orders p where p.order_id = orders.waits_for)
+                   when risk is not null and reference is not null and reason is null then (
+                       select jsonb_build_object('canceled', false, 'anotherWay', false, 'paidAgain', coalesce(max(coalesce(p.captured_amount, p.amount)), 0))
+                       from orders p
+                       where p.order_id = any(array(select order_id from order_references r where r.reference = orders.reference
+                                                       and r.merchant_id = orders.merchant_id and r.order_id > orders.order_id))
+                         and p.currency = orders.currency and (p.payment_captured or p.reason = '%s'))
+              end as siblings""".formatted(Cancellation.ALREADY_PAID, Cancellation.PAID_ANOTHER_WAY);
+
     /** What {@link #order} reads. */
-    static final String COLUMNS = "order_id, " + OrderRow.TERMS + ", " + OrderRow.CARD + ", " + OPEN_REFUNDS + """
+    static final String COLUMNS =
+            "order_id, " + OrderRow.TERMS + ", " + OrderRow.CARD + ", " + OPEN_REFUNDS + SIBLINGS + """
             , state, reason, short_sku, refunded_amount, created_at, updated_at, version,
             case when action_url is not null and not replaced then deadline_at end as action_expires_at
             """;
@@ -143,6 +161,14 @@ public final class OrderQueries {
                 .list();
     }
 
+    /** The orders of all merchants before this one, newest first. */
+    public List<StoredOrder> before(UUID orderId, int limit) {
+        return jdbc.sql(SELECT + " where order_id < ? order by order_id desc limit ?")
+                .params(orderId, limit)
+                .query(OrderQueries::order)
+                .list();
+    }
+
     /** The changes of an order and its refunds, oldest first. */
     public List<HistoryEntry> history(UUID orderId) {
         return jdbc.sql("""
@@ -233,7 +259,10 @@ public final class OrderQueries {
                 Rows.instant(row.getTimestamp("action_expires_at")),
                 OrderRow.facts(row),
                 row.getLong("open_refunds"),
-                OrderRow.attempt(row));
+                OrderRow.attempt(row),
+                row.getString("siblings") instanceof String json
+                        ? JsonMapper.shared().readValue(json, Siblings.class)
+                        : Siblings.NONE);
     }
 
     private static StoredRefund refund(ResultSet row, int number) throws SQLException {

@@ -41,7 +41,7 @@ record OrderRow(
 
     /** What {@link #card(ResultSet)}, {@link #risk(ResultSet)}, {@link #facts(ResultSet)} and {@link #attempt(ResultSet)} read. */
     static final String CARD =
-            "action_url, capture_before, captures, captured_amount, processing, instructions, risk, balance_facts, waits_for, replaced";
+            "action_url, capture_before, captures, captured_amount, processing, instructions, risk, balance_facts, waits_for, replaced, expired, another_way";
 
     /** What {@link #read} reads. */
     static final String COLUMNS = "order_id, " + TERMS + ", " + CARD + """
@@ -97,7 +97,11 @@ record OrderRow(
     }
 
     static Attempt attempt(ResultSet row) throws SQLException {
-        return new Attempt(row.getObject("waits_for", UUID.class), row.getBoolean("replaced"));
+        return new Attempt(
+                row.getObject("waits_for", UUID.class),
+                row.getBoolean("replaced"),
+                row.getBoolean("expired"),
+                row.getBoolean("another_way"));
     }
 
     Order order(List<Refund> refunds) {

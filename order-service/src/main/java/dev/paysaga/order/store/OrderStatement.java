@@ -15,7 +15,7 @@ final class OrderStatement {
                 select order_id, merchant_id, out_trade_no, payer_account_id, currency, amount, refunded_amount, state, reason,
                        stock_committed, payment_captured, stock_released, payment_voided, lines, version, deadline_at,
                        created_at, updated_at, payment, metadata, captured_amount, capture_before, captures,
-                       action_url is not null as awaits_payer, processing, balance_facts, reference, waits_for, replaced,
+                       action_url is not null as awaits_payer, processing, balance_facts, reference, waits_for, replaced, another_way,
                        (select sum((d ->> 'withdrawn')::bigint) from jsonb_array_elements(risk -> 'disputes') d) as charged_back,
                        (select c -> 'lines' from jsonb_array_elements(captures) c where c ->> 'status' = '%s')
                            as confirmed_lines

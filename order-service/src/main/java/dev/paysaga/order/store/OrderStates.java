@@ -15,10 +15,10 @@ final class OrderStates {
      * The states of cards have the table {@code authorized_orders} instead, which a trigger maintains.
      */
     static final String WAITING = """
-            (select order_id, state, deadline_at, payment is not null as card, action_url is not null as payable
+            (select order_id, state, deadline_at, payment is not null as card
              from orders where state in (%s)
              union all
-             select order_id, state, deadline_at, true, false from authorized_orders)
+             select order_id, state, deadline_at, true from authorized_orders)
             """.formatted(OrderStatus.waiting().stream()
             .filter(status -> !status.isCardOnly())
             .map(OrderStatus::code)

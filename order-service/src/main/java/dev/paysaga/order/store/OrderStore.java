@@ -8,6 +8,7 @@ import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Reference;
+import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders.Change;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
@@ -99,6 +100,7 @@ public final class OrderStore {
             .jsonb("metadata", order -> OrderJson.metadata(order.terms()))
             .text("reference", order -> order.terms().reference())
             .uuid("waits_for", order -> order.attempt().waitsFor())
+            .bool("another_way", order -> order.attempt().anotherWay())
             .code("state", Order::status)
             .integer("version", Order::version);
 
@@ -110,6 +112,8 @@ public final class OrderStore {
                    action_url = c.action_url, capture_before = c.capture_before, captures = c.captures,
                    captured_amount = c.captured_amount, processing = c.processing, risk = c.risk, updated_at = now(),
                    balance_facts = c.balance_facts, waits_for = c.waits_for, replaced = c.replaced, instructions = c.instructions,
+                   canceled_instructions = case when c.processing and c.reason is not null then coalesce(o.instructions, o.canceled_instructions) end,
+                   expired = c.expired,
                    deadline_at = case when c.same_deadline then o.deadline_at
                                       when c.deadline is not null or c.wait is not null
                                       then greatest(coalesce(c.deadline, now() + c.wait * interval '1 millisecond'), %s) end
@@ -139,6 +143,7 @@ public final class OrderStore {
             .jsonb("balance_facts", change -> OrderJson.facts(change.after().facts()))
             .uuid("waits_for", change -> change.after().attempt().waitsFor())
             .bool("replaced", change -> change.after().attempt().replaced())
+            .bool("expired", change -> change.after().attempt().expired())
             .jsonb(
                     "instructions",
                     change -> OrderJson.instructions(change.after().card()));
@@ -217,6 +222,13 @@ public final class OrderStore {
     /** Locks the orders with this number or reference, for a new order with both. */
     public LockedOrders lock(OrderNumber number, Reference reference) {
         return roundTrip().read(trip -> lock(List.of(), List.of(number), List.of(reference), List.of(), trip));
+    }
+
+    /** Locks a stored order, and those with its reference. */
+    public LockedOrders lockWithReference(Terms terms) {
+        return terms.scopedReference() instanceof Reference reference
+                ? lock(terms.number(), reference)
+                : lock(List.of(), List.of(terms.number()), List.of());
     }
 
     /** @param complete references whose orders are all among the rows */
@@ -349,6 +361,8 @@ public final class OrderStore {
                 && change.before().isWaiting() == change.after().isWaiting()
                 && change.before().card().equals(change.after().card())
                 && change.before().isQueued() == change.after().isQueued()
+                && change.before().attempt().expired()
+                        == change.after().attempt().expired()
                 && !change.restarted();
     }
 

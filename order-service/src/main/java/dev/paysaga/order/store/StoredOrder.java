@@ -7,6 +7,7 @@ import dev.paysaga.order.domain.CardProgress;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Risk;
+import dev.paysaga.order.domain.Siblings;
 import dev.paysaga.order.domain.Terms;
 import java.time.Instant;
 import java.util.Objects;
@@ -39,7 +40,8 @@ public record StoredOrder(
         @Nullable Instant actionExpiresAt,
         BalanceFacts facts,
         long openRefunds,
-        Attempt attempt) {
+        Attempt attempt,
+        Siblings siblings) {
 
     /** What the payer was charged, in minor units; 0 until then, and for a canceled order. */
     public long capturedAmount() {
@@ -67,6 +69,7 @@ public record StoredOrder(
                 null,
                 order.facts(),
                 0,
-                order.attempt());
+                order.attempt(),
+                Siblings.NONE);
     }
 }

@@ -101,6 +101,8 @@ class OrderApiContractIT {
                         "/v1/orders",
                         "/v1/orders/{orderId}/cancel",
                         "/v1/orders/{orderId}/captures",
+                        // It reads no body.
+                        "/v1/orders/{orderId}/paid-another-way",
                         "/v1/orders/{orderId}/refunds");
         UUID paid = paid();
         Iterator<UUID> placed = Stream.generate(this::place).limit(50).toList().iterator();

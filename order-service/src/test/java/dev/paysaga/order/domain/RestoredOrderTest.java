@@ -74,7 +74,8 @@ class RestoredOrderTest {
             case "queued card" -> placed.waitingFor(new UUID(0x7000, 0));
             default -> placed;
         };
-        Order later = Order.queued(new UUID(0x7000, 2), terms("card"), awaited ? ORDER : new UUID(0x7000, 0));
+        Order later = Order.queued(
+                new UUID(0x7000, 2), terms("card"), Attempt.behind(awaited ? ORDER : new UUID(0x7000, 0), false));
 
         Decision decision = PublishedHistory.replaceAgain(earlier, List.of(earlier, later))
                 .map(References.Step::decision)

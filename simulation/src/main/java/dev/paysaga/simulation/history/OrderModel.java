@@ -1,14 +1,17 @@
 package dev.paysaga.simulation.history;
 
 import dev.paysaga.events.CaptureRequested;
+import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.OpenWorkOrder;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
+import dev.paysaga.order.domain.OtherPayments;
 import dev.paysaga.order.domain.Outcome.Accepted;
 import dev.paysaga.order.domain.PublishedHistory;
 import dev.paysaga.order.domain.Reactions;
@@ -86,13 +89,21 @@ final class OrderModel implements Model<Optional<Order>> {
             return Reactions.cancel(now) instanceof Accepted accepted ? accepted.decision() : null;
         }
         if (cause.equals(EventIds.derive(id, "order", "Overdue", now.version()))) {
-            return Reactions.timeOut(now);
+            // Release 0.5.0 canceled an order without closing its page first.
+            return published.stream().anyMatch(one -> one.event() instanceof OrderCanceled)
+                    ? Reactions.timeOut(now)
+                    : Reactions.overdue(now);
         }
         if (cause.equals(EventIds.derive(id, "order", References.REPLACE, 0))) {
             return References.replace(now).map(References.Step::decision).orElse(null);
         }
         if (cause.equals(EventIds.derive(id, "order", References.DEQUEUE, 0)) && now.isQueued()) {
             // The state of the earlier order is not part of this order's history.
+            if (published.stream()
+                    .anyMatch(one -> one.event() instanceof OrderCanceled e
+                            && e.getReason().equals(Cancellation.PAID_ANOTHER_WAY))) {
+                return OtherPayments.hold(now);
+            }
             return published.stream().anyMatch(one -> one.event() instanceof OrderPlaced)
                     ? References.start(now)
                     : References.alreadyPaid(now);

@@ -1,14 +1,17 @@
 package dev.paysaga.order.domain.request;
 
 import dev.paysaga.events.Amounts;
+import dev.paysaga.order.domain.Cancellation;
 import dev.paysaga.order.domain.CardReactions;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
+import dev.paysaga.order.domain.OtherPayments;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Reactions;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.wire.Operations.Subject;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -16,17 +19,36 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's request to cancel, capture or refund an order. It is stored as JSON while it waits for an approval.
+ * An operator's request to cancel, capture or refund an order, or to record a payment in another way. It is stored as JSON while it waits for an approval.
  *
  * @param capture null unless it is a capture
  * @param refund null unless it is a refund
+ * @param anotherWay null unless it is such a record
  */
 public record OrderChange(
         UUID orderId,
         String merchantId,
         @Nullable CaptureRequest capture,
-        @Nullable RefundRequest refund) {
+        @Nullable RefundRequest refund,
+        @Nullable Boolean anotherWay) {
 
+    public OrderChange(
+            UUID orderId, String merchantId, @Nullable CaptureRequest capture, @Nullable RefundRequest refund) {
+        this(orderId, merchantId, capture, refund, null);
+    }
+
+    public static OrderChange paidAnotherWay(UUID orderId, String merchantId) {
+        return new OrderChange(orderId, merchantId, null, null, true);
+    }
+
+    /** @param attempts the orders with its reference */
+    public boolean changes(Order order, List<Order> attempts) {
+        return anotherWay == null
+                ? decide(order) instanceof Outcome.Accepted
+                : OtherPayments.obstacle(order, attempts).isEmpty();
+    }
+
+    /** Not for a payment in another way, which concerns several orders. */
     public Outcome decide(Order order) {
         if (refund != null) {
             return RefundReactions.requestByOperator(valid(refund.validate()), refund.alreadyReturned(), order);
@@ -41,13 +63,21 @@ public record OrderChange(
                 : valid(refund.validate()).amount();
     }
 
-    /** For its work order. The cause is REFUND, CAPTURE or CANCEL. */
+    /** For its work order. The cause is REFUND, CAPTURE, CANCEL or PAID_ANOTHER_WAY. */
     public Subject subject(Order order) {
-        String cause = refund != null ? "REFUND" : capture != null ? "CAPTURE" : "CANCEL";
+        String cause = refund != null
+                ? "REFUND"
+                : capture != null ? "CAPTURE" : anotherWay != null ? Cancellation.PAID_ANOTHER_WAY : "CANCEL";
         long amount = capture != null && decide(order) instanceof Outcome.Accepted(Decision decision)
                 ? decision.order().card().open().orElseThrow().amount()
                 : stake(order);
-        return new Subject(orderId, order.terms().outTradeNo(), order.terms().currency(), amount, cause);
+        return new Subject(
+                orderId,
+                order.terms().outTradeNo(),
+                order.terms().currency(),
+                amount,
+                cause,
+                order.terms().reference());
     }
 
     /** For the operator who approves it. */
@@ -71,6 +101,9 @@ public record OrderChange(
         }
         if (capture != null && subject(order).amount() instanceof Long captured) {
             return "Capture " + Amounts.format(captured, currency) + " of " + about + ".";
+        }
+        if (anotherWay != null) {
+            return "Record " + order.terms().reference() + " as paid in another way: " + about + ".";
         }
         return (capture == null ? "Cancel " : "Capture ") + about + ".";
     }
