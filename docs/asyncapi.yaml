@@ -1899,6 +1899,14 @@ components:
                   } ],
                   "doc" : "Tells the cases of one kind apart, for example HELD or CAPTURED for PAYMENT_LOST.",
                   "default" : null
+                }, {
+                  "name" : "reference",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+                  "default" : null
                 } ]
               } ],
               "doc" : "Its order and amount; null if the service gives none.",
@@ -2626,6 +2634,14 @@ components:
               } ],
               "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
             } ]
           }
     OrderClosed:
@@ -2669,7 +2685,7 @@ components:
                 "type" : "string",
                 "avro.java.string" : "String"
               },
-              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT. For cards also NO_PROVIDER_ACCOUNT, AMOUNT_NOT_SUPPORTED, PROVIDER_REFUSED, PAYMENT_TIMED_OUT, AUTHORIZATION_EXPIRED, AUTHORIZATION_CANCELED or CAPTURE_REFUSED. For CHECKOUT also PAYMENT_FAILED: a processing payment failed. With a reference also REPLACED, ALREADY_PAID or PAYMENT_UNDECIDED."
+              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT. For cards also NO_PROVIDER_ACCOUNT, AMOUNT_NOT_SUPPORTED, PROVIDER_REFUSED, PAYMENT_TIMED_OUT, AUTHORIZATION_EXPIRED, AUTHORIZATION_CANCELED or CAPTURE_REFUSED. For CHECKOUT also PAYMENT_FAILED: a processing payment failed. With a reference also REPLACED, ALREADY_PAID, PAID_ANOTHER_WAY or PAYMENT_UNDECIDED."
             }, {
               "name" : "notifyUrl",
               "type" : [ "null", {
@@ -2719,6 +2735,14 @@ components:
                 "logicalType" : "uuid"
               } ],
               "doc" : "With ALREADY_PAID, the order with the same reference that has the payer's money. Null otherwise, and if a restore has lost that order.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
               "default" : null
             } ]
           }
@@ -2820,6 +2844,14 @@ components:
                 } ]
               } ],
               "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
               "default" : null
             } ]
           }
@@ -2938,6 +2970,14 @@ components:
               } ],
               "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
             } ]
           }
     OrderAuthorized:
@@ -3026,6 +3066,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "As in OrderReviewed; null if the payment has no fraud review.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
               "default" : null
             } ]
           }
@@ -3200,6 +3248,14 @@ components:
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
               "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
             } ]
           }
     OrderDisputed:
@@ -3330,6 +3386,14 @@ components:
               } ],
               "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
             } ]
           }
     OrderReviewed:
@@ -3439,6 +3503,14 @@ components:
               } ],
               "doc" : "The payer's balance after this event; null in events of releases up to 0.4.0.",
               "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
             } ]
           }
     OrderProcessing:
@@ -3506,6 +3578,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
               "default" : null
             } ]
           }
@@ -3595,6 +3675,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's own keys and values, returned in views and webhooks; null if there are none.",
+              "default" : null
+            }, {
+              "name" : "reference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
               "default" : null
             } ]
           }
@@ -3789,11 +3877,16 @@ components:
                 "logicalType" : "uuid"
               },
               "doc" : "The earlier order with this reference."
+            }, {
+              "name" : "anotherWay",
+              "type" : [ "null", "boolean" ],
+              "doc" : "True if this order only records that its reference was paid in another way. It is never placed, and is canceled with PAID_ANOTHER_WAY. Null otherwise.",
+              "default" : null
             } ]
           }
     PageClosureRequested:
       name: PageClosureRequested
-      summary: 'A newer order has this order''s reference. Account closes the payment page and declines with REPLACED. If the payer has already paid, the order continues.'
+      summary: 'A newer order has this order''s reference, or its page has expired. Account closes the payment page and declines with REPLACED or PAYMENT_TIMED_OUT. If the payer has already paid, the order continues.'
       contentType: application/avro
       headers:
         $ref: '#/components/schemas/Headers'
@@ -3804,7 +3897,7 @@ components:
             "type" : "record",
             "name" : "PageClosureRequested",
             "namespace" : "dev.paysaga.events",
-            "doc" : "A newer order has this order's reference. Account closes the payment page and declines with REPLACED. If the payer has already paid, the order continues.",
+            "doc" : "A newer order has this order's reference, or its page has expired. Account closes the payment page and declines with REPLACED or PAYMENT_TIMED_OUT. If the payer has already paid, the order continues.",
             "fields" : [ {
               "name" : "orderId",
               "type" : {
@@ -3819,6 +3912,11 @@ components:
                 "avro.java.string" : "String"
               },
               "doc" : "The merchant that owns the order; names of accounts and products are unique within it. Never empty."
+            }, {
+              "name" : "expired",
+              "type" : [ "null", "boolean" ],
+              "doc" : "True if the payer's time has run out; null if a newer order has the reference.",
+              "default" : null
             } ]
           }
     OrderRequested:

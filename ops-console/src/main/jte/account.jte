@@ -68,7 +68,7 @@
 <td class="number" data-label="Amount">${Amounts.format(transfer.amount(), transfer.currency())}</td>
 <td class="number" data-label="Change">${Text.change(transfer.balanceChange(), transfer.currency())}</td>
 <td class="number" data-label="Change in held">${Text.change(transfer.heldChange(), transfer.currency())}</td>
-<td data-label="Source">@if(transfer.orderId() != null)<a href="${frame.root()}/orders/${transfer.orderId().toString()}">order ${Text.shortId(transfer.orderId())}</a>@elseif(transfer.workOrderId() != null)<a href="${frame.root()}/work-orders/account/${transfer.workOrderId().toString()}">work order</a>@else merchant request@endif</td>
+<td data-label="Source">@if(transfer.orderId() != null)<a href="${frame.root()}/orders/${transfer.orderId().toString()}">order ${page.orderNames().apply(transfer.orderId())}</a>@elseif(transfer.workOrderId() != null)<a href="${frame.root()}/work-orders/account/${transfer.workOrderId().toString()}">work order</a>@else merchant request@endif</td>
 <td data-label="Operator">${transfer.actor()}</td>
 </tr>
 @endfor

@@ -14,9 +14,13 @@
 @if(shown > 0)
 @template.part.orders(frame = frame, orders = page.orders().subList(0, shown), caption = !page.exact() ? "Orders with a similar number or id (up to 50)" : shown < page.orders().size() ? "The newest " + shown + " orders; there are more" : Text.count(shown, "order") + ", newest first")
 @endif
+@if(page.payments() > 0)
+<p>${Text.count(page.payments(), "payment")} ${page.payments() == 1 ? "has" : "have"} this address.</p>
+@template.part.erasePayer(frame = frame, email = page.text())
+@endif
 @if(!page.exact())
-<p>Find an order of any age by its whole number, its id, the payer's e-mail address or a provider's id. Erased addresses are not found.
-The end of a number, a refund number or a wallet finds the orders of the last 30 days by default. You can also enter the id of an event, work order or parked event.</p>
+<p>Find an order of any age by its reference, its number or the end of it, its id, a refund number, a wallet, the payer's e-mail address or a provider's id. Erased addresses are not found.
+You can also enter the id of an event, work order or parked event.</p>
 @elseif(shown < page.orders().size() && !page.text().contains("@"))
 <p><a href="${frame.root()}/orders?q=${Text.encoded(page.text())}">Continue in the order list</a></p>
 @endif

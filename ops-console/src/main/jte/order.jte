@@ -3,7 +3,7 @@
 @param Frame frame
 @param Whole page
 !{var order = page.order();}
-!{String number = order.statement().item() != null ? order.statement().item().number() : order.seen() == null ? null : order.seen().outTradeNo();}
+!{String number = order.statement().item() != null ? order.statement().item().number() : order.seen() == null ? null : order.seen().name();}
 @template.layout(frame = frame, title = number == null ? "Order" : "Order " + number, content = @`
 @template.part.outcome(frame = frame, action = page.history().done())
 <div hx-get="${frame.root()}/orders/${order.id().toString()}/progress" hx-trigger="every 2s" hx-swap="innerHTML">

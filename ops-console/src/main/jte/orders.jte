@@ -6,9 +6,10 @@
 @param Content page
 !{var form = page.form();}
 @template.layout(frame = frame, title = "Orders", content = @`
-<p class="lead">The orders of the last 30 days by default, and older ones that are unfinished, disputed or at risk. The search finds orders of any age.</p>
+<p class="lead">Each attempt to pay a reference is an order of its own.</p>
+@if(!page.complete())<div class="note warn" id="incomplete"><p>Older orders are still being read from order-service, so this list may lack some. The search at the top finds all of them.</p></div>@endif
 <form class="filter grid card" method="get" action="${frame.root()}/orders">
-<label>Number or wallet <input name="q" value="${form.q()}" pattern="[^@]*" title="To find an e-mail address, use the search at the top."></label>
+<label>Reference, number or wallet <input name="q" value="${form.q()}" pattern="[^@]*" title="To find an e-mail address, use the search at the top."></label>
 <label>Merchant <input name="merchantId" value="${form.merchantId()}"></label>
 <label>State <select name="state"><option value="">Any</option>
 @for(var state : ListedState.values())

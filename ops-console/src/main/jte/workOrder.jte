@@ -56,9 +56,10 @@
 @if(page.line().stored())<div hx-get="${frame.root()}${subject}" hx-trigger="load" hx-select="#line"></div>@endif
 @if(!page.requests().isEmpty())@template.part.actions(frame = frame, actions = page.requests(), caption = "The proposer's requests for this order")@endif
 @template.part.proposal(frame = frame, service = page.service(), story = story)
-@if(!page.line().candidates().isEmpty())
-@template.finance.candidates(frame = frame, line = order.aggregateId(), currency = String.valueOf(order.currency()), transfers = page.line().candidates())
-@endif
+@for(var other : page.line().candidates().otherMoney().stream().distinct().toList())
+<div class="note warn"><p>${other.actor()} has recorded that this line is other money than the account's open items: ${other.note()}</p></div>
+@endfor
+@if(aboutLine && order.isOpen())@template.finance.candidates(frame = frame, order = order, line = page.line())@endif
 @if(order.isOpen() && !page.options().isEmpty())
 <h2>Resolve</h2>
 @if(order.awaitsApproval())<p>A new decision replaces the proposal.</p>@endif

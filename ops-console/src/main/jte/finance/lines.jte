@@ -18,7 +18,7 @@
 <td class="id" data-label="Booked">${line.bookingDate().toString()}</td>
 <td class="number" data-label="Net amount">${Amounts.format(line.amount(), currency)}</td>
 <td class="number" data-label="Fee">${line.fee() == 0 ? "" : Amounts.format(line.fee(), currency)}</td>
-<td data-label="Status"><span class="state ${status.equals("MATCHED") || status.equals("RESOLVED") ? "good" : "warn"}">${line.isUnrelated() ? "Unrelated business" : Text.words(status)}</span>@if(line.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${line.workOrderId().toString()}">Work order</a></div>@endif</td>
+<td data-label="Status"><span class="state ${status.equals("MATCHED") || status.equals("RESOLVED") ? "good" : "warn"}">${line.isUnrelated() ? "Unrelated business" : Text.words(status)}</span>@if(line.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${line.workOrderId().toString()}">Work order</a></div>@elseif(status.equals("OPEN"))@template.finance.decideNow(frame = frame, line = line.lineId())@endif</td>
 <td class="details" data-label="Details">${line.kind().equals("OTHER") ? "" : Text.words(line.kind())} ${line.details()}</td>
 </tr>
 @endfor

@@ -28,7 +28,7 @@
 <td class="number" data-label="In the ledger">${item.isLine() ? "" : amount}</td>
 <td class="id" data-label="Date">${item.date().toString()}<br><small>${Text.count(item.ageDays(), "day")} old</small></td>
 <td data-label="Item">${item.isLine() && item.kind().equals("OTHER") ? "Line" : Text.words(item.kind())}@if(item.source() != null), <a href="${frame.root()}/finance/sources/${item.source()}">${item.source()}</a>@endif<div class="more">${item.details()}</div><div>@template.part.id(frame = frame, id = item.id())</div></td>
-<td data-label="Status">@if(item.settledSince())<span class="state good">Settled since</span>@elseif(item.awaitsProvider())<span class="state">Pending at the provider</span>@else<span class="state ${item.status().equals("OVERDUE") ? "bad" : "warn"}">${Text.words(item.status())}</span>@endif@if(item.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${item.workOrderId().toString()}">Work order</a></div>@endif</td>
+<td data-label="Status">@if(item.settledSince())<span class="state good">Settled since</span>@elseif(item.awaitsProvider())<span class="state">Pending at the provider</span>@else<span class="state ${item.status().equals("OVERDUE") ? "bad" : "warn"}">${Text.words(item.status())}</span>@endif@if(item.workOrderId() != null)<div><a href="${frame.root()}/work-orders/account/${item.workOrderId().toString()}">Work order</a></div>@elseif(item.isLine() && !item.settledSince() && !item.awaitsProvider())@template.finance.decideNow(frame = frame, line = item.id())@endif</td>
 </tr>
 @endfor
 </tbody>

@@ -3,6 +3,7 @@
 @import dev.paysaga.console.page.Text
 @import dev.paysaga.events.Amounts
 @import java.util.List
+@import java.util.Objects
 @param Frame frame
 @param OneContent page
 !{var source = page.source();}
@@ -49,15 +50,17 @@
 <form class="filter" method="get" action="${frame.root()}${address}">
 <label>Status <select name="status"><option value="">All</option>
 @for(String status : List.of("NEW", "OPEN", "SUSPENDED", "MATCHED", "RESOLVED"))
-<option value="${status}" selected="${status.equals(page.status())}">${Text.words(status)}</option>
+<option value="${status}" selected="${status.equals(page.filter().status())}">${Text.words(status)}</option>
 @endfor
 </select></label>
+<label>Booked from <input type="date" name="from" value="${Objects.toString(page.filter().from(), "")}"></label>
+<label>Booked through <input type="date" name="through" value="${Objects.toString(page.filter().through(), "")}"></label>
 <button>Apply</button>
 </form>
 @if(page.lines().isEmpty())
 <p class="empty">No lines.</p>
 @else
-@template.finance.lines(frame = frame, lines = page.lines(), currency = source.currency(), caption = "Lines, oldest first")
+@template.finance.lines(frame = frame, lines = page.lines(), currency = source.currency(), caption = "Lines, newest first")
 @template.part.paging(frame = frame, next = page.next())
 @endif
 @if(frame.mayAct() && frame.mayMoveMoney())

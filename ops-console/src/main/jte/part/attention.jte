@@ -17,7 +17,7 @@
 @for(var row : rows)
 <tr>
 <td>@template.part.time(at = row.at())</td>
-<td>@template.part.id(frame = frame, id = row.orderId(), address = "/orders/" + row.orderId())</td>
+<td><a href="${frame.root()}/orders/${row.orderId().toString()}">${row.orderName()}</a></td>
 <td>${row.merchantId()}</td>
 <td class="number">@if(row.amount() != 0)${Amounts.format(row.amount(), row.currency())}@endif</td>
 <td>${row.detail()}</td>

@@ -16,7 +16,7 @@
 <tbody>
 @for(var row : rows)
 <tr>
-<td><a class="open" href="${frame.root()}/orders/${row.orderId().toString()}">${Objects.requireNonNullElse(row.orderNo(), Text.shortId(row.orderId()))}</a></td>
+<td><a class="open" href="${frame.root()}/orders/${row.orderId().toString()}">${row.orderName()}</a></td>
 <td data-label="Amount" class="number">${Amounts.format(row.amount(), row.currency())}</td>
 <td data-label="${time}">@if(row.at() != null)@template.part.time(at = row.at())@endif</td>
 <td data-label="Status"><span class="state warn">${Text.words(Objects.requireNonNullElse(row.status(), "open"))}</span></td>

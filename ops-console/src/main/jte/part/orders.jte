@@ -12,7 +12,7 @@
 <tbody>
 @for(var order : orders)
 <tr>
-<td data-label="Order"><a class="open" href="${frame.root()}/orders/${order.orderId().toString()}">${order.outTradeNo() == null ? order.orderId().toString() : order.outTradeNo()}</a></td>
+<td data-label="Order"><a class="open" href="${frame.root()}/orders/${order.orderId().toString()}">${order.name() == null ? order.orderId().toString() : order.name()}</a>@if(order.reference() != null)<div class="more">${order.outTradeNo()}</div>@endif</td>
 <td data-label="State">@if(order.risk() != null)<span class="state bad">${order.risk()}</span> @endif@if(order.risk() == null || !order.tone().equals("good"))<span class="state ${order.tone()}">${order.state()}</span>@endif</td>
 <td class="number" data-label="Amount">@if(order.amount() != null && order.currency() != null)${Amounts.format(order.amount(), order.currency())}@if(order.refunded() != null)<div class="more">${Amounts.format(order.refunded(), order.currency())} refunded</div>@endif@endif</td>
 <td data-label="Placed">@template.part.time(at = order.placedAt())</td>

@@ -11,11 +11,21 @@
 !{var item = page.statement().item();}
 !{var order = item == null ? null : item.order();}
 !{String currency = order == null ? "" : order.currency();}
-!{String state = order == null ? "" : Text.words(OrderState.name(order.state()));}
+!{String state = order == null ? "" : item.isPaidAnotherWay() ? "Paid in another way" : Text.words(OrderState.name(order.state()));}
 !{String reason = order == null || order.reason() == null ? null : page.summary() != null ? page.summary().detail() : Text.words(order.reason()) + ".";}
 <div class="notes">
 @if(standing == null)
 <div class="note warn"><p><strong>The state of this order is unknown without order-service.</strong> This page shows what the other services have recorded.</p></div>
+@elseif(item.isPaidAnotherWay())
+<div class="note settled good" id="standing">
+<p><strong>Paid in another way.</strong> Its payment page is closed, and ${order.reference()} takes no further payment.</p>
+<p>This record moves no money. If you import your bank's statements, assign the transfer's line to the merchant under <a href="${frame.root()}/finance/open">Open items</a>, unless you already have.</p>
+</div>
+@elseif(order.anotherWay() && "ALREADY_PAID".equals(order.reason()))
+<div class="note settled bad" id="standing">
+<p><strong>Not recorded: the payer had just paid ${order.reference()} on its payment page.</strong> If the other payment has arrived too, return one of the two.</p>
+<p><a id="next-step" href="${frame.root()}/orders/${String.valueOf(order.waitsFor())}">Open the paid order</a></p>
+</div>
 @elseif(standing.reason() == Reason.SETTLED)
 <div class="note settled ${state.equals("Paid") && !page.isAtRisk() ? "good" : "plain"}" id="standing">
 <p><strong>${state}${state.equals("Paid") && page.isAtRisk() ? ", but at risk. Do not ship this order" : ""}.</strong> ${reason}</p>
@@ -70,15 +80,19 @@
 !{String payer = !item.isCard() ? order.payerAccountId() : page.payer() == null ? null : page.payer().email();}
 <div><dt>State</dt><dd>${state}</dd></div>
 <div><dt>Total</dt><dd>${item.format(order.amount())}</dd></div>
-<div><dt>Paid</dt><dd>${item.format(balance.taken())}</dd></div>
+@if(!order.anotherWay())<div><dt>Paid</dt><dd>${item.format(balance.taken())}</dd></div>@endif
 @if(balance.refunded() > 0)<div><dt>Refunded</dt><dd>${item.format(balance.refunded())}</dd></div>@endif
 @if(balance.pending() > 0)<div><dt>Refund pending</dt><dd>${item.format(balance.pending())}</dd></div>@endif
 @if(balance.chargedBack() > 0)<div><dt>Charged back</dt><dd>${item.format(balance.chargedBack())}</dd></div>@endif
 @if(balance.paidElsewhere() > 0)<div><dt>Repaid elsewhere</dt><dd>${item.format(balance.paidElsewhere())}</dd></div>@endif
-@if(balance.unsettled() != 0)<div><dt>${balance.unsettled() > 0 ? "Owed to the payer" : "The payer owes"}</dt><dd><strong>${item.format(Math.abs(balance.unsettled()))}</strong></dd></div>@endif
+!{long paidAgain = page.summary() == null ? 0 : page.summary().paidAgain();}
+!{long unsettled = balance.unsettled() + paidAgain;}
+@if(paidAgain > 0)<div><dt>Paid again by a later order</dt><dd>${item.format(paidAgain)}</dd></div>@endif
+@if(unsettled != 0)<div><dt>${unsettled > 0 ? "Owed to the payer" : "The payer owes"}</dt><dd><strong>${item.format(Math.abs(unsettled))}</strong></dd></div>@endif
 @if(payer != null)<div><dt>Payer</dt><dd>${payer}</dd></div>@endif
-<div><dt>Method</dt><dd>${page.payer() != null && !page.payer().paidWith().isEmpty() ? page.payer().paidWith() : !item.isCard() ? "Wallet" : order.payment().isCheckout() ? "Checkout, any method" : "Card"}@if(item.isCard() && "MANUAL".equals(order.payment().capture()))<div class="more">Manual capture</div>@endif</dd></div>
-@if(order.reference() != null)<div><dt>Reference</dt><dd>${order.reference()}<div class="more"><a id="attempts" href="${frame.root()}/find?q=${Text.encoded(order.reference())}">All attempts</a></div></dd></div>@endif
+<div><dt>Method</dt><dd>${order.anotherWay() ? "Outside Paysaga" : page.payer() != null && !page.payer().paidWith().isEmpty() ? page.payer().paidWith() : !item.isCard() ? "Wallet" : order.payment().isCheckout() ? "Checkout, any method" : "Card"}@if(item.isCard() && "MANUAL".equals(order.payment().capture()))<div class="more">Manual capture</div>@endif</dd></div>
+@if(order.reference() != null)<div><dt>Reference</dt><dd>${order.reference()}<div class="more"><a id="attempts" href="${frame.root()}/find?q=${Text.encoded(order.reference())}">All attempts</a></div></dd></div>
+<div><dt>Order number</dt><dd>${order.outTradeNo()}</dd></div>@endif
 <div><dt>Placed</dt><dd>@template.part.time(at = order.createdAt())</dd></div>
 <div><dt>Merchant</dt><dd>${order.merchantId()}</dd></div>
 @if(order.deadlineAt() != null)<div><dt>Deadline</dt><dd>@template.part.time(at = order.deadlineAt())</dd></div>@endif
@@ -92,13 +106,15 @@
 <div><dt>Trace id</dt><dd>@if(trace.url() != null)<a id="trace" href="${trace.url()}" rel="noreferrer"><code>${trace.id()}</code></a>@else<code>${trace.id()}</code>@endif<button type="button" class="copy" data-copy="${trace.id()}" hidden>Copy<span class="hidden"> the trace id</span></button></dd></div>
 @endif
 </dl>
-@if(frame.mayAct() && frame.mayMoveMoney() && order != null && !item.actions().isEmpty())
+@if(frame.mayAct() && frame.mayMoveMoney() && order != null && (!item.actions().isEmpty() || item.mayBePaidAnotherWay()))
 <p class="buttons">
+@if(item.mayBePaidAnotherWay())<a id="paid-another-way" class="button quiet" href="${frame.root()}/orders/${page.id().toString()}/paid-another-way">Paid in another way…</a>@endif
 @for(var action : item.actions())
 <a id="${action.path()}" class="button ${action == OrderAction.CAPTURE ? "" : "quiet"}" href="${frame.root()}/orders/${page.id().toString()}/${action.path()}">${Text.words(action.name())}${action == OrderAction.CANCEL ? " order" : ""}…</a>
 @endfor
 </p>
 @endif
+@if(page.payer() != null && page.payer().email() != null)@template.part.erasePayer(frame = frame, email = page.payer().email())@endif
 </div>
 <div>
 @if(item != null)@template.part.basket(item = item)@endif

@@ -21,7 +21,7 @@ tags:
   - { name: Refunds, description: Return all or part of a payment, paths: ["/v1/orders/{orderId}/refunds", /v1/refunds] }
   - { name: Stock, description: "Stock levels, receipts and reservations", paths: [/v1/stock, /v1/reservations] }
   - { name: Accounts, description: The merchant's account and its customers' wallets, paths: [/v1/accounts] }
-  - { name: Payments, description: The payment of each order, paths: [/v1/payments] }
+  - { name: Payments, description: The payment of each order, paths: [/v1/payments, /v1/payer-erasures] }
   - { name: Card providers, description: Connect Stripe and receive its events, paths: [/v1/provider-] }
   - { name: Webhook endpoints, description: Where webhooks are sent, paths: [/v1/webhook-endpoint] }
   - { name: Webhook deliveries, description: "What was sent, and replays", paths: [/v1/webhook-, /v1/notifications] }

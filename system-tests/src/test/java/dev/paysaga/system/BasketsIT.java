@@ -132,6 +132,45 @@ class BasketsIT {
         shop.awaitStatus("PAID");
     }
 
+    @Test
+    void an_expired_page_that_was_paid_in_time_keeps_its_order_and_a_returned_debit_can_be_paid_again() {
+        shop.provider.callbacks(CallbackMode.LOST);
+        String debit = place(byCard("A-1"));
+        assertThat(shop.provider.pay(shop.awaitPage(), TestMethod.DEBIT)).isTrue();
+        shop.provider.succeedDebit(shop.page);
+
+        shop.reachDeadline();
+
+        shop.awaitStatus("PAID");
+        assertThat(shop.awaitOneWebhook("order.paid")).contains("\"reference\":\"B-1\"");
+        shop.provider.callbacks(CallbackMode.NORMAL);
+        shop.provider.returnDebit(shop.page);
+        shop.awaitPayerBalance(400, 400, -400);
+        assertThat(paidAnotherWay(debit).text("reason")).isEqualTo("PAID_ANOTHER_WAY");
+        shop.awaitPayerBalance(400, 400, 0);
+        shop.resolve("CHARGED_BACK", "WRITE_OFF");
+    }
+
+    @Test
+    void an_invoice_that_was_paid_in_another_way_takes_no_card() {
+        String invoice = place(byCard("A-1"));
+        String page = shop.awaitPage();
+
+        shop.orderId = paidAnotherWay(invoice).text("orderId");
+
+        shop.awaitStatus("CANCELED");
+        assertThat(shop.order().text("reason")).isEqualTo("PAID_ANOTHER_WAY");
+        assertThat(shop.provider.pay(page, TestCard.PAYS)).isFalse();
+        place(byCard("A-2"));
+        shop.awaitStatus("CANCELED");
+        assertThat(shop.order().text("reason")).isEqualTo("ALREADY_PAID");
+    }
+
+    private Answer paidAnotherWay(String orderId) {
+        return accepted(
+                SERVICES.post("order", "/v1/orders/" + orderId + "/paid-another-way", "{}", shop.merchant.token()));
+    }
+
     private String place(String body) {
         shop.orderId = accepted(shop.merchant.place(body)).text("orderId");
         return shop.orderId;

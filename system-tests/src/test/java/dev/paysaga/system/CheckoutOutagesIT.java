@@ -54,6 +54,9 @@ class CheckoutOutagesIT {
 
         STACK.kill("account");
         late.reachDeadline();
+        CardShop.eventually(() ->
+                assertThat(late.order().body().path("nextAction").isNull()).isTrue());
+        late.reachDeadline(); // that of the grace period
         late.awaitStatus("CANCELING");
         assertThat(late.provider.pay(late.page, TestMethod.IDEAL)).isTrue();
         assertThat(slow.order().text("status")).isEqualTo("PROCESSING");

@@ -73,7 +73,7 @@ public record Standing(
      * @param awaitsPayer whether the payer has a payment page
      * @param processing whether it waits for a processing payment
      * @param queued whether it has not been started, because of an earlier order with its reference
-     * @param replaced whether a newer order wants its payment page closed
+     * @param replaced whether its payment page is to be closed
      */
     public record State(
             int state,
@@ -273,7 +273,7 @@ public record Standing(
         if (order.awaitsPayer() && order.replaced()) {
             return new Standing(
                     Reason.PROVIDER,
-                    "Waiting for the provider to close the payment page, because a newer order has the same reference.",
+                    "Waiting for the provider to close the payment page, because it has expired or a newer order has the same reference.",
                     all,
                     null,
                     null);

@@ -129,6 +129,11 @@ public final class ServiceClient implements AutoCloseable {
                 service, request(service, path, token).timeout(ACTION_TIMEOUT).GET(), type);
     }
 
+    /** Waits as long as for a file. */
+    public <T> Reply<T> getReport(String service, String path, Class<T> type, String token) {
+        return send(service, request(service, path, token).timeout(FILE_TIMEOUT).GET(), type);
+    }
+
     /** Sends a GET request to several services at once; the order of the replies is that of the services. */
     public <T> List<Reply<T>> getAll(
             List<String> services, Function<String, String> path, Class<T> type, String token) {

@@ -66,6 +66,11 @@ public record WorkOrderItem(
         return subject == null ? null : subject.outTradeNo();
     }
 
+    /** By what staff know its order: the reference, or else the number. */
+    public @Nullable String orderName() {
+        return subject != null && subject.reference() instanceof String reference ? reference : orderNumber();
+    }
+
     /** The amount in question with its currency, also if it is not in suspense; null if there is none. */
     public @Nullable String stake() {
         if (isNarrowed()) {
@@ -96,7 +101,7 @@ public record WorkOrderItem(
     }
 
     public WorkOrderText text() {
-        return WorkOrderText.of(this, orderNumber());
+        return WorkOrderText.of(this, orderName());
     }
 
     /** For lists: what happened. Without a text for its kind, the first sentence of the detail, shortened. */

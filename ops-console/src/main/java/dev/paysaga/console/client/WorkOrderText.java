@@ -85,7 +85,8 @@ public record WorkOrderText(
                 new WorkOrderText(
                         "The payer's bank took back the payment for " + order + ", so the payer owes " + amount + ".",
                         "Do not refund this order. If the provider's dashboard lets you contest it, do so: a win closes this work order."
-                                + " A returned debit cannot be contested. In that case, or if you lose, ask the payer for the money, then choose “Accept as is”.",
+                                + " A returned debit cannot be contested. In that case, or if you lose, ask the payer for the money, then choose “Accept as is”."
+                                + " Once the whole payment is lost, its reference can be paid again, so check the order first.",
                         null);
             case REPAID_TWICE ->
                 new WorkOrderText(
@@ -125,6 +126,15 @@ public record WorkOrderText(
                                 ? "The duplicate is canceled and charges nothing. Choose “Accept as is”."
                                 : "Search for the order number. If both orders are paid, refund this one. Then choose “Accept as is”.",
                         ACCEPT);
+            case PAID_TWICE ->
+                new WorkOrderText(
+                        cause.equals("LATE_WIN")
+                                ? "The chargeback of " + order + " was reversed or reopened after the payer could pay "
+                                        + amount + " again."
+                                : "The payer paid " + amount + " for " + order
+                                        + " on its page, just as it was reported as paid in another way.",
+                        "Open the order, and check its attempts and your bank account. If two payments have arrived, return one. Then choose “Accept as is”.",
+                        null);
             case ORDER_CHANGE_PROPOSED ->
                 new WorkOrderText(
                         switch (cause) {
@@ -132,6 +142,9 @@ public record WorkOrderText(
                                 "A refund of " + amount + " for " + order + " needs a second person's approval.";
                             case "CAPTURE" ->
                                 "Charging " + amount + " for " + order + " needs a second person's approval.";
+                            case "PAID_ANOTHER_WAY" ->
+                                "Recording " + order + ", worth " + amount
+                                        + ", as paid in another way needs a second person's approval.";
                             case "CANCEL" ->
                                 "Canceling " + order + ", worth " + amount + ", needs a second person's approval.";
                             default -> "A change of " + order + " needs a second person's approval.";
@@ -152,7 +165,7 @@ public record WorkOrderText(
                 new WorkOrderText(
                         "A bank or provider statement has " + amount
                                 + " that no recorded payment explains. It is set aside until you decide.",
-                        "If a transfer is suggested below, match the line with it. Otherwise find out whose money it is, and choose “Assign the money”.",
+                        "If it is a transfer or an invoice that is suggested below, continue there. Otherwise find out whose money it is, and choose “Assign the money”.",
                         null,
                         true);
             case SETTLED_ELSEWHERE ->

@@ -8,6 +8,7 @@ import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.page.CsvFile;
 import dev.paysaga.console.page.CsvFile.Part;
 import dev.paysaga.console.page.Pages;
+import dev.paysaga.console.recording.OrderIndex;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +33,16 @@ public class DifferencePages {
     private final ReconciliationStore reconciliations;
     private final ActionService actions;
     private final ActionStore log;
+    private final OrderIndex index;
 
     DifferencePages(
             Pages pages,
             DifferenceStore differences,
             ReconciliationStore reconciliations,
             ActionService actions,
-            ActionStore log) {
+            ActionStore log,
+            OrderIndex index) {
+        this.index = index;
         this.pages = pages;
         this.differences = differences;
         this.reconciliations = reconciliations;
@@ -85,6 +89,7 @@ public class DifferencePages {
                 .column("currency", RecordedDifference::currency)
                 .column("detail", RecordedDifference::detail)
                 .column("work order opened", RecordedDifference::reportedAt)
+                .column("reference", row -> index.reference(row.about()))
                 .read();
     }
 

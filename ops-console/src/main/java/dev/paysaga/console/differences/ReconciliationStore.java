@@ -115,7 +115,7 @@ public class ReconciliationStore {
                 insert into reconciliations (id, whole, status)
                 select ?, false, 'REQUESTED'
                  where not exists (select from reconciliations where status in ('REQUESTED', 'RUNNING'))
-                   and not exists (select from reconciliations where requested_at > now() - ? * interval '1 millisecond')
+                   and coalesce((select max(requested_at) from reconciliations) <= now() - ? * interval '1 millisecond', true)
                 """, EventIds.next(System.currentTimeMillis()), every.toMillis());
         UUID token = UUID.randomUUID();
         return jdbc

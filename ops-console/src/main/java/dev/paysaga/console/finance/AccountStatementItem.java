@@ -28,5 +28,7 @@ public record AccountStatementItem(
             @Nullable UUID orderId,
             @Nullable String refundNo,
             @Nullable String providerRef,
-            @Nullable UUID workOrderId) {}
+            @Nullable UUID workOrderId,
+            @Nullable String reference,
+            @Nullable String outTradeNo) {}
 }

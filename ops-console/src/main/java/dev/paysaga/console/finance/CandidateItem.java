@@ -1,15 +1,57 @@
 package dev.paysaga.console.finance;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.paysaga.console.page.Text;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An open transfer that an unmatched statement line names or has the amount of. */
+/**
+ * An open transfer that an unmatched statement line may be.
+ *
+ * @param orderName the reference or number of its order
+ */
 public record CandidateItem(
-        UUID transferId, String kind, @Nullable String reference, long amount, LocalDate date, String account) {
+        UUID transferId,
+        String kind,
+        @Nullable String reference,
+        long amount,
+        LocalDate date,
+        String account,
+        @Nullable String orderName) {
 
-    /** @param matched null from release 0.4.0 */
+    /** Such as "Deposit DEP-1". */
+    public String title() {
+        return (kind.equals("PAY_OUT") ? "Payment elsewhere" : Text.words(kind))
+                + (reference == null ? "" : " " + reference)
+                + (orderName == null ? "" : " for order " + orderName);
+    }
+
+    /** Money that staff may have paid without recording it. */
+    public record Debt(UUID workOrderId, @Nullable String orderName, long amount, String account) {}
+
+    /** @param state of its latest attempt: PAYABLE, PAID or UNPAID */
+    public record Invoice(UUID orderId, String reference, long amount, String account, String state) {}
+
+    public record OtherMoney(String actor, String note) {}
+
+    /** Earlier releases lack all lists but the first. */
     public record Page(
-            List<CandidateItem> transfers, @Nullable List<CandidateItem> matched) {}
+            List<CandidateItem> transfers,
+            List<CandidateItem> matched,
+            List<Debt> debts,
+            List<Invoice> invoices,
+            List<OtherMoney> otherMoney) {
+
+        public static final Page NONE = new Page(List.of(), List.of(), List.of(), List.of(), List.of());
+
+        public Page {
+            matched = requireNonNullElse(matched, List.of());
+            debts = requireNonNullElse(debts, List.of());
+            invoices = requireNonNullElse(invoices, List.of());
+            otherMoney = requireNonNullElse(otherMoney, List.of());
+        }
+    }
 }

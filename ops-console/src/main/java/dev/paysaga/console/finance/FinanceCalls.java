@@ -38,6 +38,11 @@ public final class FinanceCalls {
         return value(ask(path, type));
     }
 
+    /** As {@link #get}, for a response that can take minutes. */
+    <T> T report(String path, Class<T> type) {
+        return value(services.getReport(ACCOUNT, path, type, Operator.current().token()));
+    }
+
     /** A POST that changes nothing, and so is no action to record. */
     <T> T dryRun(String path, Map<String, ?> body, Class<T> type) {
         return value(services.post(

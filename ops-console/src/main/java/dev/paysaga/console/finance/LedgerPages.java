@@ -11,6 +11,9 @@ import dev.paysaga.console.page.CsvFile.Part;
 import dev.paysaga.console.page.MergedList;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
+import dev.paysaga.console.page.Text;
+import dev.paysaga.console.recording.OrderIndex;
+import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.saga.web.Problem;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -50,8 +54,10 @@ public class LedgerPages {
     private final ServiceClient services;
     private final ActionFlow flow;
     private final JsonMapper json;
+    private final OrderIndex index;
 
-    LedgerPages(Pages pages, ServiceClient services, ActionFlow flow, JsonMapper json) {
+    LedgerPages(Pages pages, ServiceClient services, ActionFlow flow, JsonMapper json, OrderIndex index) {
+        this.index = index;
         this.pages = pages;
         this.services = services;
         this.flow = flow;
@@ -111,6 +117,7 @@ public class LedgerPages {
             AccountItem account,
             @Nullable Suspense suspense,
             List<TransferItem> transfers,
+            Function<UUID, String> orderNames,
             @Nullable String next,
             List<StatusChangeItem> changes,
             ActionFlow.History history,
@@ -253,6 +260,7 @@ public class LedgerPages {
                         account,
                         suspense,
                         transfers.transfers(),
+                        id -> index.find(id).map(SeenOrder::name).orElseGet(() -> Text.shortId(id)),
                         transfers.hasMore()
                                 ? transfers.transfers().getLast().transferId().toString()
                                 : null,
@@ -284,6 +292,7 @@ public class LedgerPages {
                 .column("work order", TransferItem::workOrderId)
                 .column("decided by", TransferItem::actor)
                 .column("provider id", TransferItem::providerRef)
+                .column("reference", row -> index.reference(row.orderId()))
                 .read();
     }
 

@@ -23,7 +23,8 @@ public record LineItem(
         @Nullable String counterparty,
         @Nullable String status,
         @Nullable UUID matchId,
-        @Nullable UUID workOrderId) {
+        @Nullable UUID workOrderId,
+        @Nullable String orderReference) {
 
     public record Page(List<LineItem> lines, boolean hasMore) {}
 
@@ -33,7 +34,7 @@ public record LineItem(
     }
 
     public String details() {
-        return Stream.of(kind.equals("OTHER") ? category : null, counterparty, reference, text)
+        return Stream.of(orderReference, kind.equals("OTHER") ? category : null, counterparty, reference, text)
                 .filter(Objects::nonNull)
                 .distinct()
                 .collect(Collectors.joining(" · "));

@@ -5,11 +5,11 @@ import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.finance.ProofItem.OpenItem;
 import dev.paysaga.console.page.CsvFile;
 import dev.paysaga.console.page.Pages;
-import dev.paysaga.console.page.Query;
 import dev.paysaga.console.page.Text;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.EventIds;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +26,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.View;
+import org.springframework.web.servlet.view.RedirectView;
 
 /** The proof of cash, its open items, and manual matches of them. */
 @Controller
@@ -74,13 +75,28 @@ public class ProofPages {
         return pages.show("finance/line", calls.get("v1/statement-lines/" + id, LineItem.class));
     }
 
+    /** Leads to the line's work order, unless the line is matched now or has to wait. */
+    @PostMapping("/lines/{id}/suspension")
+    @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
+    View decideNow(@PathVariable UUID id, @RequestParam UUID key) {
+        String path = "v1/statement-lines/" + id;
+        View outcome = flow.execute(
+                calls.command(key, path + "/suspension", Map.of(), MATCHES, "Decide a line now", null),
+                "/finance/open");
+        return calls.ask(path, LineItem.class).value() instanceof LineItem line
+                        && line.workOrderId() instanceof UUID workOrder
+                ? new RedirectView("/work-orders/account/" + workOrder, true)
+                : outcome;
+    }
+
     @PostMapping("/open")
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
     View match(
             @RequestParam UUID key,
             @RequestParam(name = "LINE", defaultValue = "") List<UUID> lines,
             @RequestParam(name = "TRANSFER", defaultValue = "") List<UUID> transfers,
-            @RequestParam(defaultValue = "") String note) {
+            @RequestParam(defaultValue = "") String note,
+            @RequestParam(defaultValue = "false") boolean acceptDifference) {
         if (lines.size() + transfers.size() < 2 || note.isBlank()) {
             return pages.show(
                     HttpStatus.BAD_REQUEST,
@@ -89,12 +105,17 @@ public class ProofPages {
                             read(null), flow.history(MATCHES, null), "Select at least two items, and enter a note."));
         }
         String title = "Match " + Text.count(lines.size(), "line") + " and " + Text.count(transfers.size(), "transfer");
-        Map<String, ?> body = Map.of("lines", lines, "transfers", transfers, "note", note.strip());
+        var body = new HashMap<String, Object>(Map.of("lines", lines, "transfers", transfers, "note", note.strip()));
+        if (acceptDifference) {
+            body.put("acceptDifference", true);
+        }
         return flow.execute(calls.command(key, "v1/matches", body, MATCHES, title, note), "/finance/open");
     }
 
     private ProofItem read(@Nullable LocalDate date) {
-        return calls.get(PROOF + new Query().with("date", date), ProofItem.class);
+        return date == null
+                ? calls.get(PROOF, ProofItem.class)
+                : calls.report(PROOF + "?date=" + date, ProofItem.class);
     }
 
     private static CsvFile file(ProofItem proof) {

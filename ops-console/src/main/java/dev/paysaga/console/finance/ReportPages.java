@@ -1,5 +1,7 @@
 package dev.paysaga.console.finance;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
@@ -42,21 +44,35 @@ public class ReportPages {
             String merchantId,
             String accountId,
             Period period,
-            @Nullable Reply<AccountStatementItem> reply) {}
+            @Nullable Reply<AccountStatementItem> reply) {
+
+        public String csv() {
+            return "/finance/statement"
+                    + new Query()
+                            .with("merchantId", merchantId)
+                            .with("accountId", accountId)
+                            .with("from", period.from())
+                            .with("to", period.to())
+                            .with("timeZone", period.zone())
+                            .with("csv", true);
+        }
+    }
 
     public static String statementAddress(String merchantId, String accountId) {
         return "/finance/statement" + new Query().with("merchantId", merchantId).with("accountId", accountId);
     }
 
+    /** A page without dates shows this month. A download without them has all transfers, as links of earlier releases expect. */
     @GetMapping("/statement")
     View statement(
             @RequestParam(defaultValue = "") String merchantId,
             @RequestParam(defaultValue = "") String accountId,
-            @RequestParam(defaultValue = "") String from,
+            @RequestParam(required = false) @Nullable String from,
             @RequestParam(defaultValue = "") String to,
             @RequestParam(defaultValue = "UTC") String timeZone,
             @RequestParam(defaultValue = "false") boolean csv) {
-        var period = new Period(from, to, timeZone);
+        String thisMonth = LocalDate.now(ZoneOffset.UTC).withDayOfMonth(1).toString();
+        var period = new Period(requireNonNullElse(from, csv || !to.isEmpty() ? "" : thisMonth), to, timeZone);
         String path = "v1/accounts/statement"
                 + period.query().with("merchantId", merchantId.strip()).with("accountId", accountId);
         Reply<AccountStatementItem> reply = null;

@@ -17,11 +17,13 @@ import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.EventIds;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
@@ -56,6 +58,15 @@ public class SourcePages {
         this.services = services;
     }
 
+    /** What the lines are limited to; empty and null for no limit. */
+    public record Filter(
+            String status,
+            @Nullable LocalDate from,
+            @Nullable LocalDate through) {
+
+        public static final Filter NONE = new Filter("", null, null);
+    }
+
     /** @param problem why the form was refused */
     public record ListContent(
             List<SourceItem> sources,
@@ -69,7 +80,7 @@ public class SourcePages {
     public record OneContent(
             SourceItem source,
             ImportedFileItem.@Nullable Page files,
-            String status,
+            Filter filter,
             List<LineItem> lines,
             @Nullable String next,
             ActionFlow.History history,
@@ -111,21 +122,24 @@ public class SourcePages {
     View show(
             @PathVariable String name,
             @RequestParam(defaultValue = "") String status,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate through,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable UUID done,
             @RequestParam(defaultValue = "false") boolean csv) {
         SourceItem source = find(name);
+        var filter = new Filter(status, from, through);
         if (csv) {
-            return file(source, status);
+            return file(source, filter);
         }
-        Part<LineItem> lines = lines(source, status, after, MergedList.SIZE);
+        Part<LineItem> lines = lines(source, filter, true, after, MergedList.SIZE);
         ActionFlow.History history = flow.history(target(source.name()), done);
         return pages.show(
                 "finance/source",
                 new OneContent(
                         source,
                         files(source),
-                        status,
+                        filter,
                         lines.rows(),
                         lines.next(),
                         history,
@@ -159,12 +173,12 @@ public class SourcePages {
     }
 
     private View showAgain(HttpStatus status, SourceItem source, SourceForm form, String problem) {
-        Part<LineItem> lines = lines(source, "", null, MergedList.SIZE);
+        Part<LineItem> lines = lines(source, Filter.NONE, true, null, MergedList.SIZE);
         ActionFlow.History history = flow.history(target(source.name()), null);
         return pages.show(
                 status,
                 "finance/source",
-                new OneContent(source, files(source), "", lines.rows(), lines.next(), history, form, problem));
+                new OneContent(source, files(source), Filter.NONE, lines.rows(), lines.next(), history, form, problem));
     }
 
     @PostMapping("/{name}/fetch")
@@ -243,8 +257,15 @@ public class SourcePages {
                 .value();
     }
 
-    private Part<LineItem> lines(SourceItem source, String status, @Nullable String after, int limit) {
-        Query query = new Query().with("status", status).with("after", after).with("limit", limit);
+    private Part<LineItem> lines(
+            SourceItem source, Filter filter, boolean newestFirst, @Nullable String after, int limit) {
+        Query query = new Query()
+                .with("status", filter.status())
+                .with("from", filter.from())
+                .with("to", filter.through() instanceof LocalDate last ? last.plusDays(1) : null)
+                .with("newestFirst", newestFirst)
+                .with("after", after)
+                .with("limit", limit);
         LineItem.Page page = calls.get(path(source) + "/lines" + query, LineItem.Page.class);
         return new Part<>(
                 page.lines(),
@@ -252,8 +273,8 @@ public class SourcePages {
                 List.of());
     }
 
-    private CsvFile file(SourceItem source, String status) {
-        return CsvFile.of("lines", after -> lines(source, status, after, 1000))
+    private CsvFile file(SourceItem source, Filter filter) {
+        return CsvFile.of("lines", after -> lines(source, filter, false, after, 1000))
                 .column("id", LineItem::lineId)
                 .column("booking date", LineItem::bookingDate)
                 .column("kind", LineItem::kind)
@@ -266,6 +287,7 @@ public class SourcePages {
                 .column("status", LineItem::status)
                 .column("amount", line -> Amounts.majorUnits(line.amount(), source.currency()))
                 .column("fee", line -> Amounts.majorUnits(line.fee(), source.currency()))
+                .column("order reference", LineItem::orderReference)
                 .read();
     }
 

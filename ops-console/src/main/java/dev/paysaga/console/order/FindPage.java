@@ -60,13 +60,19 @@ public class FindPage {
      * @param orders newest first; if more than {@link MergedList#SIZE}, there may be further ones
      * @param exact whether they match exactly, or are only similar
      * @param lost the work orders about payments with this number that a restore has lost
+     * @param payments how many have this text as their payer's address
      */
     public record Content(
-            String text, List<SeenOrder> orders, boolean exact, List<WorkOrderItem> lost, List<Reply<?>> missing) {}
+            String text,
+            List<SeenOrder> orders,
+            boolean exact,
+            List<WorkOrderItem> lost,
+            List<Reply<?>> missing,
+            long payments) {}
 
     private record Payment(UUID orderId) {}
 
-    private record Payer(List<UUID> orderIds) {}
+    private record Payer(List<UUID> orderIds, long total) {}
 
     @RequestMapping(
             path = "/find",
@@ -81,7 +87,8 @@ public class FindPage {
         }
         var text = new SearchText(q);
         var missing = new TreeMap<String, Reply<?>>();
-        List<UUID> ids = Stream.concat(text.id().stream(), ofPayer(text, missing).stream())
+        Payer payer = ofPayer(text, missing);
+        List<UUID> ids = Stream.concat(text.id().stream(), payer.orderIds().stream())
                 .limit(MergedList.SIZE + 1)
                 .toList();
         var exact = new TreeMap<UUID, SeenOrder>(Comparator.reverseOrder());
@@ -123,7 +130,8 @@ public class FindPage {
                         shown,
                         !exact.isEmpty() || !lost.isEmpty(),
                         lost,
-                        List.copyOf(missing.values())));
+                        List.copyOf(missing.values()),
+                        payer.total()));
     }
 
     /** A replica of release 0.4.0 ignores the filter, so it is applied here too. */
@@ -147,12 +155,11 @@ public class FindPage {
         return found;
     }
 
-    private List<UUID> ofPayer(SearchText text, Map<String, Reply<?>> missing) {
+    private Payer ofPayer(SearchText text, Map<String, Reply<?>> missing) {
         return text.email()
                 .flatMap(email -> value(
                         services.search("account", "v1/payer-searches", Map.of("email", email), Payer.class), missing))
-                .map(Payer::orderIds)
-                .orElse(List.of());
+                .orElse(new Payer(List.of(), 0));
     }
 
     private Optional<String> byProviderRef(SearchText text, Map<String, Reply<?>> missing) {

@@ -4,6 +4,7 @@ import dev.paysaga.console.order.domain.ActionNumbers;
 import dev.paysaga.console.order.domain.CardRefund;
 import dev.paysaga.console.order.domain.FailedRefunds.WalletRefund;
 import dev.paysaga.console.order.domain.OrderAction;
+import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentBalance;
 import java.util.Arrays;
@@ -18,8 +19,21 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
 
     private static final int REFUND_FAILED = 3;
 
+    /** By what staff know it: its reference, or else its number. */
     public String number() {
-        return order.outTradeNo();
+        return Objects.requireNonNullElse(order.reference(), order.outTradeNo());
+    }
+
+    public boolean isPaidAnotherWay() {
+        return SeenOrder.PAID_ANOTHER_WAY.equals(order.reason());
+    }
+
+    /** Whether to offer that action. order-service knows the other orders with the reference, and has the final say. */
+    public boolean mayBePaidAnotherWay() {
+        boolean unpaid = order.reason() == null
+                ? balance().chargedBack() >= balance().taken()
+                : !order.reason().equals("ALREADY_PAID");
+        return order.reference() != null && !order.anotherWay() && unpaid;
     }
 
     public String merchant() {

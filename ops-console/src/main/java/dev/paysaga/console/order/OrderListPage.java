@@ -79,13 +79,15 @@ public class OrderListPage {
     /**
      * @param next the cursor of the next page; null on the last one
      * @param problem why the filter was refused; null if it is valid
+     * @param complete whether the index has all orders of the period
      */
     public record Content(
             Form form,
             List<String> currencies,
             List<SeenOrder> orders,
             @Nullable String next,
-            @Nullable String problem) {}
+            @Nullable String problem,
+            boolean complete) {}
 
     @GetMapping("/orders")
     View list(
@@ -113,15 +115,22 @@ public class OrderListPage {
             filter = form.filter(currencies);
         } catch (IllegalArgumentException e) {
             return pages.show(
-                    HttpStatus.BAD_REQUEST, "orders", new Content(form, currencies, List.of(), null, e.getMessage()));
+                    HttpStatus.BAD_REQUEST,
+                    "orders",
+                    new Content(form, currencies, List.of(), null, e.getMessage(), true));
         }
+        boolean complete = index.backfill().covers(filter.placed().from());
         if (csv) {
-            return file(filter);
+            return complete
+                    ? file(filter)
+                    : file(filter)
+                            .incomplete(
+                                    "older orders are still being read from order-service. Export the list again later.");
         }
         List<SeenOrder> found = index.list(filter, after, MergedList.SIZE + 1);
         List<SeenOrder> shown = found.stream().limit(MergedList.SIZE).toList();
         String next = found.size() > shown.size() ? shown.getLast().orderId().toString() : null;
-        return pages.show("orders", new Content(form, currencies, shown, next, null));
+        return pages.show("orders", new Content(form, currencies, shown, next, null, complete));
     }
 
     private CsvFile file(Filter filter) {
@@ -139,6 +148,8 @@ public class OrderListPage {
                 .column("latest event", SeenOrder::lastEvent)
                 .column("at", SeenOrder::lastAt)
                 .column("risk", SeenOrder::risk)
+                .column("reference", SeenOrder::reference)
+                .column("state", SeenOrder::state)
                 .read();
     }
 }

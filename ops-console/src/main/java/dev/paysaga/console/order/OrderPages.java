@@ -186,7 +186,9 @@ public class OrderPages {
                 seen == null || seen.traceId() == null ? null : trace(seen.traceId()),
                 statement.cardPayments().isEmpty() ? null : payer(id),
                 item != null && (item.isCard() || item.order().reason() != null) ? reader.summary(id) : null,
-                item == null || item.actions().isEmpty() ? List.of() : reader.proposals(id));
+                item == null || (item.actions().isEmpty() && !item.mayBePaidAnotherWay())
+                        ? List.of()
+                        : reader.proposals(id));
     }
 
     private @Nullable PayerItem payer(UUID id) {

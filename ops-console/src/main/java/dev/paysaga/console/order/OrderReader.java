@@ -17,9 +17,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -27,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads what all services have stored about one order. */
 @Component
-final class OrderReader implements RetryCheck {
+public final class OrderReader implements RetryCheck {
 
     private static final Map<String, String> SECTIONS = Map.of(
             "order", "orders,refunds,outbox,inbox",
@@ -93,6 +95,16 @@ final class OrderReader implements RetryCheck {
     Reply<OrderSummary.Page> search(List<String> numbers, List<UUID> ids) {
         return services.search(
                 "order", "v1/order-searches", Map.of("outTradeNos", numbers, "orderIds", ids), OrderSummary.Page.class);
+    }
+
+    /** The latest order that records a payment of this reference in another way, with any outcome. */
+    public Optional<OrderSummary> otherPayment(String merchantId, String reference) {
+        return Stream.ofNullable(search(List.of(reference), List.of()).value())
+                .flatMap(page -> page.orders().stream())
+                .filter(order -> order.anotherWay()
+                        && order.merchantId().equals(merchantId)
+                        && reference.equals(order.reference()))
+                .findFirst();
     }
 
     /** Null if order-service is unavailable, or of release 0.3.0. */

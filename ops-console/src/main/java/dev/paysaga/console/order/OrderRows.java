@@ -27,7 +27,8 @@ public record OrderRows(
     /**
      * @param payment null for a wallet order
      * @param waitsFor the earlier order with its reference; null once this one has started
-     * @param replaced whether a newer order wants its payment page closed
+     * @param replaced whether its payment page is to be closed
+     * @param anotherWay whether it only records a payment in another way
      */
     public record Order(
             String merchantId,
@@ -55,7 +56,8 @@ public record OrderRows(
             @Nullable Long chargedBack,
             @Nullable String reference,
             @Nullable UUID waitsFor,
-            boolean replaced) {}
+            boolean replaced,
+            boolean anotherWay) {}
 
     /** As in PaymentBalanceChanged. */
     public record BalanceFacts(

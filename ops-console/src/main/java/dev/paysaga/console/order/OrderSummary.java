@@ -23,7 +23,10 @@ public record OrderSummary(
         boolean disputed,
         Instant updatedAt,
         @Nullable Long approvalLimit,
-        @Nullable String reference) {
+        @Nullable String reference,
+        @Nullable String reason,
+        long paidAgain,
+        boolean anotherWay) {
 
     record Page(List<OrderSummary> orders) {}
 
@@ -43,9 +46,11 @@ public record OrderSummary(
                 ListedState.eventBefore(status),
                 updatedAt,
                 null,
-                capturedAmount,
+                capturedAmount == 0 ? null : capturedAmount,
                 status.endsWith("REFUNDED") ? refundedAmount : null,
                 atRisk,
-                disputed);
+                disputed,
+                reference,
+                reason);
     }
 }

@@ -2,18 +2,21 @@ package dev.paysaga.console.page;
 
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.saga.web.Csv;
+import dev.paysaga.saga.web.Download;
+import dev.paysaga.saga.web.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.View;
 
 /**
@@ -22,11 +25,12 @@ import org.springframework.web.servlet.View;
  */
 public final class CsvFile implements View {
 
-    /** The most rows that a list is written with. */
-    public static final int MOST_ROWS = 10_000;
-
     private final String name;
     private final StringBuilder text = new StringBuilder(Csv.BYTE_ORDER_MARK);
+    private final List<String> gaps = new ArrayList<>();
+
+    /** Adds the next page of a list to the text; null after the last. */
+    private @Nullable Runnable rest;
 
     /** @param name of the file, without its extension */
     public CsvFile(String name, String... columns) {
@@ -88,36 +92,27 @@ public final class CsvFile implements View {
             return this;
         }
 
-        /** Reads all pages of the list. If rows are missing, the last line says so. */
+        /** Reads the first page now, and the others while the file is sent. If rows are missing, the last line says so. */
         public CsvFile read() {
-            return new CsvFile(name, values.keySet().toArray(String[]::new)).rows(source, values.values());
+            var file = new CsvFile(name, values.keySet().toArray(String[]::new));
+            file.add(source, null, values.values());
+            return file;
         }
     }
 
-    private <T> CsvFile rows(Source<T> source, Collection<Function<T, @Nullable Object>> values) {
-        Part<T> part = source.read(null);
-        int count = 0;
-        while (true) {
-            for (T item : part.rows()) {
-                row(values.stream().map(value -> value.apply(item)).toArray());
-            }
-            count += part.rows().size();
-            if (!part.missing().isEmpty()) {
-                part.missing().forEach(reply -> incomplete(reply.service() + " " + reply.problem()));
-                return this;
-            }
-            if (part.next() == null) {
-                return this;
-            }
-            if (count >= MOST_ROWS) {
-                return incomplete("there are more rows. Limit the list.");
-            }
-            part = source.read(part.next());
+    private <T> void add(Source<T> source, @Nullable String after, Collection<Function<T, @Nullable Object>> values) {
+        Part<T> part = source.read(after);
+        for (T item : part.rows()) {
+            row(values.stream().map(value -> value.apply(item)).toArray());
         }
+        part.missing().forEach(reply -> incomplete(reply.service() + " " + reply.problem()));
+        rest = part.next() == null || !part.missing().isEmpty() ? null : () -> add(source, part.next(), values);
     }
 
-    private CsvFile incomplete(String why) {
-        return row("INCOMPLETE: " + why);
+    /** Ends the file with a line that says why rows are missing. */
+    public CsvFile incomplete(String why) {
+        gaps.add(why);
+        return this;
     }
 
     @Override
@@ -128,16 +123,24 @@ public final class CsvFile implements View {
     @Override
     public void render(@Nullable Map<String, ?> model, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        byte[] bytes = toString().getBytes(StandardCharsets.UTF_8);
-        response.setContentType(getContentType());
-        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + ".csv\"");
-        response.setContentLength(bytes.length);
-        response.getOutputStream().write(bytes);
+        Download.send(response, Csv.TYPE, name + ".csv", out -> {
+            while (rest instanceof Runnable nextPage) {
+                out.write(text.toString().getBytes(StandardCharsets.UTF_8));
+                text.setLength(0);
+                try {
+                    nextPage.run();
+                } catch (Problem e) {
+                    incomplete(String.valueOf(e.getMessage()));
+                    rest = null;
+                }
+            }
+            out.write(toString().getBytes(StandardCharsets.UTF_8));
+        });
     }
 
-    /** The file's text. */
+    /** The text that is not sent yet. */
     @Override
     public String toString() {
-        return text.toString();
+        return text + gaps.stream().map(why -> Csv.row("INCOMPLETE: " + why)).collect(Collectors.joining());
     }
 }

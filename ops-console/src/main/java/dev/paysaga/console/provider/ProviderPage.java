@@ -3,6 +3,7 @@ package dev.paysaga.console.provider;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.page.Pages;
+import dev.paysaga.console.page.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -63,7 +64,13 @@ public class ProviderPage {
             @Nullable Instant at,
             @Nullable String detail,
             @Nullable String status,
-            @Nullable String orderNo) {}
+            @Nullable String orderNo,
+            @Nullable String reference) {
+
+        public String orderName() {
+            return reference != null ? reference : orderNo != null ? orderNo : Text.shortId(orderId);
+        }
+    }
 
     /** The statement of account-service. */
     public record Providers(List<ProviderAccount> providerAccounts, List<Attention> providerAttention) {

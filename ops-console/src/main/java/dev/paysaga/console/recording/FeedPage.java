@@ -20,6 +20,8 @@ import org.springframework.web.servlet.View;
 @RequestMapping("/feed")
 public class FeedPage {
 
+    private static final int MOST_ROWS = 10_000;
+
     private final Pages pages;
     private final EventStore events;
 
@@ -54,7 +56,8 @@ public class FeedPage {
     }
 
     private CsvFile file(String only) {
-        return CsvFile.of("events", after -> new Part<>(events.latest(only, CsvFile.MOST_ROWS), null, List.of()))
+        List<PublishedEvent> latest = events.latest(only, MOST_ROWS);
+        CsvFile file = CsvFile.of("events", after -> new Part<>(latest, null, List.of()))
                 .column("id", PublishedEvent::id)
                 .column("time", PublishedEvent::time)
                 .column("type", PublishedEvent::type)
@@ -64,6 +67,9 @@ public class FeedPage {
                 .column("offset", PublishedEvent::offset)
                 .column("key", PublishedEvent::key)
                 .read();
+        return latest.size() < MOST_ROWS
+                ? file
+                : file.incomplete("these are only the newest " + MOST_ROWS + " events.");
     }
 
     private Content content(String only, boolean paused) {

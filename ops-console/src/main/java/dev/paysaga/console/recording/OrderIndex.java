@@ -5,6 +5,7 @@ import dev.paysaga.console.recording.domain.DateRange;
 import dev.paysaga.console.recording.domain.ListedState;
 import dev.paysaga.console.recording.domain.SearchText;
 import dev.paysaga.events.RefundRequested;
+import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.jdbc.Rows;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -44,13 +46,12 @@ public final class OrderIndex {
     private static final String BY_NUMBER =
             "reverse(lower(out_trade_no)) collate \"C\" = reverse(lower(?)) and out_trade_no = ?";
 
-    private static final List<String> BY_NAME =
-            List.of("payer_account_id = ?", "order_id in (select order_id from refunds_seen where refund_no = ?)");
+    private static final List<String> BY_NAME = List.of(
+            "payer_account_id = ?",
+            "reference = ?",
+            "order_id in (select order_id from refunds_seen where refund_no = ?)");
 
     private static final int TIME_SHIFT = 16;
-
-    /** Rows deleted in one transaction, so that none runs long. */
-    private static final int DELETE_BATCH = 5_000;
 
     private static final RowMapper<SeenOrder> ROW = new SimplePropertyRowMapper<>(SeenOrder.class);
 
@@ -63,7 +64,7 @@ public final class OrderIndex {
     /**
      * What a list is limited to; null and empty for no limit.
      *
-     * @param text order number, refund number, payer's account, or order id; exact
+     * @param text reference, order number, refund number, payer's account, or order id; exact
      * @param lastEvents types, one of which the latest event has
      * @param unsettled only orders that wait for something
      * @param atRisk true for only the orders that are disputed or at risk, false for none of them
@@ -94,6 +95,11 @@ public final class OrderIndex {
 
     /** Adds what events tell about orders, with one statement. Events may come twice and in any order. */
     public void merge(Collection<SeenOrder> events) {
+        merge(events, "excluded.last_at >= o.last_at", SeenOrder::lastAt);
+    }
+
+    /** @param isNewer the condition under which a row replaces the stored state */
+    private void merge(Collection<SeenOrder> events, String isNewer, Function<SeenOrder, Instant> time) {
         var byOrder = new TreeMap<UUID, SeenOrder>(); // sorted, so that concurrent batches cannot deadlock
         events.forEach(event -> byOrder.merge(event.orderId(), event, SeenOrder::and));
         Collection<SeenOrder> rows = byOrder.values();
@@ -101,9 +107,9 @@ public final class OrderIndex {
             jdbc.update(
                     """
                     insert into orders_seen as o (order_id, merchant_id, out_trade_no, payer_account_id, currency, amount,
-                                                  last_event, last_at, trace_id, paid, refunded)
+                                                  last_event, last_at, trace_id, paid, refunded, reference, reason)
                     select * from unnest(?::uuid[], ?::text[], ?::text[], ?::text[], ?::text[], ?::bigint[], ?::text[],
-                                         ?::timestamptz[], ?::uuid[], ?::bigint[], ?::bigint[])
+                                         ?::timestamptz[], ?::uuid[], ?::bigint[], ?::bigint[], ?::text[], ?::text[])
                     on conflict (order_id) do update
                     set merchant_id = coalesce(o.merchant_id, excluded.merchant_id),
                         out_trade_no = coalesce(o.out_trade_no, excluded.out_trade_no),
@@ -112,10 +118,12 @@ public final class OrderIndex {
                         amount = coalesce(o.amount, excluded.amount),
                         trace_id = coalesce(o.trace_id, excluded.trace_id),
                         paid = coalesce(o.paid, excluded.paid),
-                        refunded = case when excluded.last_at >= o.last_at then excluded.refunded else o.refunded end,
-                        last_event = case when excluded.last_at >= o.last_at then excluded.last_event else o.last_event end,
-                        last_at = greatest(o.last_at, excluded.last_at)
-                    """,
+                        refunded = case when %1$s then excluded.refunded else o.refunded end,
+                        last_event = case when %1$s then excluded.last_event else o.last_event end,
+                        last_at = case when %1$s then excluded.last_at else o.last_at end,
+                        reference = coalesce(o.reference, excluded.reference),
+                        reason = coalesce(o.reason, excluded.reason)
+                    """.formatted(isNewer),
                     Rows.column(rows, UUID[]::new, SeenOrder::orderId),
                     Rows.column(rows, String[]::new, SeenOrder::merchantId),
                     Rows.column(rows, String[]::new, SeenOrder::outTradeNo),
@@ -123,10 +131,12 @@ public final class OrderIndex {
                     Rows.column(rows, String[]::new, SeenOrder::currency),
                     Rows.column(rows, Long[]::new, SeenOrder::amount),
                     Rows.column(rows, String[]::new, SeenOrder::lastEvent),
-                    Rows.column(rows, String[]::new, row -> row.lastAt().toString()),
+                    Rows.column(rows, String[]::new, row -> time.apply(row).toString()),
                     Rows.column(rows, UUID[]::new, SeenOrder::traceId),
                     Rows.column(rows, Long[]::new, SeenOrder::paid),
-                    Rows.column(rows, Long[]::new, SeenOrder::refunded));
+                    Rows.column(rows, Long[]::new, SeenOrder::refunded),
+                    Rows.column(rows, String[]::new, SeenOrder::reference),
+                    Rows.column(rows, String[]::new, SeenOrder::reason));
         }
     }
 
@@ -175,6 +185,11 @@ public final class OrderIndex {
 
     public Optional<SeenOrder> find(UUID orderId) {
         return jdbc.query(ORDERS + " where order_id = ?", ROW, orderId).stream().findFirst();
+    }
+
+    /** Null if the id is not that of an order with a reference. */
+    public @Nullable String reference(@Nullable UUID id) {
+        return id == null ? null : find(id).map(SeenOrder::reference).orElse(null);
     }
 
     /**
@@ -301,29 +316,35 @@ public final class OrderIndex {
                 """.formatted(ORDERS), ROW, end, Character.toString(Character.MAX_CODE_POINT) + end, limit, end, limit);
     }
 
-    /** Deletes settled orders that were placed longer ago than this, unless they are at risk. */
-    public void deleteOld(Duration retention) {
-        UUID end = first(Instant.now().minus(retention));
-        List<UUID> last = List.of(first(Instant.EPOCH));
-        while (!last.isEmpty()) {
-            last = jdbc.query(
-                    """
-                    with deleted as (
-                        delete from orders_seen where last_event = any(?) and order_id = any(array(
-                            select order_id from orders_seen o
-                            where order_id >= ? and order_id < ? and not (%s)
-                              and not exists (select from order_risks r where r.order_id = o.order_id and at_risk)
-                            order by order_id limit ?))
-                        returning order_id
-                    )
-                    select order_id from deleted order by order_id desc limit 1
-                    """.formatted(UNSETTLED),
-                    (row, number) -> row.getObject(1, UUID.class),
-                    SETTLING.toArray(String[]::new),
-                    last.getFirst(),
-                    end,
-                    DELETE_BATCH);
+    /** @param before the orders before it may be missing; null if nothing was read yet */
+    public record Backfill(@Nullable UUID before, boolean complete) {
+
+        /** Whether all orders from this time on are listed; null stands for the beginning. */
+        public boolean covers(@Nullable Instant from) {
+            return complete || (before != null && from != null && from.toEpochMilli() > EventIds.time(before));
         }
+    }
+
+    public Backfill backfill() {
+        return jdbc.query("select * from order_backfill", new SimplePropertyRowMapper<>(Backfill.class))
+                .getFirst();
+    }
+
+    /**
+     * Adds orders as order-service lists them. Events have another clock, so the state of an order that is known already stays.
+     *
+     * @param orders those before {@code from}, newest first; none at the end
+     */
+    public void fill(Backfill from, List<SeenOrder> orders) {
+        merge(orders, "false", order -> order.isSettled() ? order.lastAt() : order.placedAt());
+        orders.stream()
+                .filter(order -> order.risk() != null)
+                .forEach(order -> addRisk(order.orderId(), true, order.disputed(), order.placedAt()));
+        jdbc.update(
+                "update order_backfill set before = coalesce(?, before), complete = ? where before is not distinct from ?::uuid",
+                orders.isEmpty() ? null : orders.getLast().orderId(),
+                orders.isEmpty(),
+                from.before());
     }
 
     /** The smallest id of a moment. */

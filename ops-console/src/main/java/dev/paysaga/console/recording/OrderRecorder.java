@@ -44,7 +44,7 @@ class OrderRecorder {
     private static final String PLACED = "OrderPlaced";
     private static final String QUEUED = "OrderQueued";
     private static final String REFUND_REQUESTED = "RefundRequested";
-    private static final Set<String> WITH_TOTAL = Set.of("OrderPaid", "OrderRefunded");
+    private static final Set<String> DECODED = Set.of("OrderPaid", "OrderRefunded", "OrderCanceled");
 
     /** These do not change the state of their order, so they must not make a settled order look unsettled. */
     private static final Set<String> RISKS = Set.of("OrderDisputed", "OrderReviewed");
@@ -100,7 +100,7 @@ class OrderRecorder {
             UUID id = dispute.getOrderId();
             boolean disputed = Boolean.TRUE.equals(dispute.getOpen()) || dispute.getWithdrawn() > 0;
             if (disputed && orders.find(id).isEmpty()) {
-                // A dispute can come months after the payment, when the index has deleted its order.
+                // A dispute can come months after the payment, before the index has read its order.
                 orders.merge(List.of(new SeenOrder(
                         id,
                         dispute.getMerchantId(),
@@ -131,7 +131,8 @@ class OrderRecorder {
                             placed.getAmount(),
                             event.type(),
                             event.time())
-                    .with(traceId(record), null, null);
+                    .with(traceId(record), null, null)
+                    .with(placed.getReference(), null);
         }
         if (event.type().equals(QUEUED) && decode(record, wire) instanceof OrderQueued queued) {
             return new SeenOrder(
@@ -143,9 +144,10 @@ class OrderRecorder {
                             queued.getAmount(),
                             event.type(),
                             event.time())
-                    .with(traceId(record), null, null);
+                    .with(traceId(record), null, null)
+                    .with(queued.getReference(), null);
         }
-        SpecificRecord content = WITH_TOTAL.contains(event.type()) ? decode(record, wire) : null;
+        SpecificRecord content = DECODED.contains(event.type()) ? decode(record, wire) : null;
         UUID order = orderId(event.key());
         return order == null
                 ? null
@@ -161,7 +163,8 @@ class OrderRecorder {
                         .with(
                                 null,
                                 content instanceof OrderPaid paid ? paid.getAmount() : null,
-                                content instanceof OrderRefunded refund ? refund.getRefundedAmount() : null);
+                                content instanceof OrderRefunded refund ? refund.getRefundedAmount() : null)
+                        .with(null, content instanceof OrderCanceled canceled ? canceled.getReason() : null);
     }
 
     private static @Nullable RefundRequested refund(ConsumerRecord<byte[], byte[]> record, ConfluentWire wire) {

@@ -6,16 +6,14 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.stereotype.Component;
 
-/** Deletes recorded events and orders after their retention period. */
+/** Deletes recorded events after their retention period. */
 @Component
-record RecordingJobs(EventStore events, OrderIndex orders, ConsoleProperties properties)
-        implements SchedulingConfigurer {
+record RecordingJobs(EventStore events, ConsoleProperties properties) implements SchedulingConfigurer {
 
     private static final Duration DELETE_EVERY = Duration.ofHours(1);
 
     @Override
     public void configureTasks(ScheduledTaskRegistrar registrar) {
         registrar.addFixedDelayTask(() -> events.deleteOld(properties.keepEvents()), DELETE_EVERY);
-        registrar.addFixedDelayTask(() -> orders.deleteOld(properties.keepEvents()), DELETE_EVERY);
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param paid what was captured; null if that is not known
  * @param refunded in total; null unless it is known and the latest event completed a refund
  * @param atRisk null, as the next, without a dispute or fraud review
+ * @param reason why it was canceled
  */
 public record SeenOrder(
         UUID orderId,
@@ -29,7 +30,11 @@ public record SeenOrder(
         @Nullable Long paid,
         @Nullable Long refunded,
         @Nullable Boolean atRisk,
-        @Nullable Boolean disputed) {
+        @Nullable Boolean disputed,
+        @Nullable String reference,
+        @Nullable String reason) {
+
+    public static final String PAID_ANOTHER_WAY = "PAID_ANOTHER_WAY";
 
     private static final int TIME_SHIFT = 16;
 
@@ -56,6 +61,8 @@ public record SeenOrder(
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -73,7 +80,33 @@ public record SeenOrder(
                 captured,
                 back,
                 atRisk,
-                disputed);
+                disputed,
+                reference,
+                reason);
+    }
+
+    SeenOrder with(@Nullable String itsReference, @Nullable String why) {
+        return new SeenOrder(
+                orderId,
+                merchantId,
+                outTradeNo,
+                payerAccountId,
+                currency,
+                amount,
+                lastEvent,
+                lastAt,
+                traceId,
+                paid,
+                refunded,
+                atRisk,
+                disputed,
+                itsReference,
+                why);
+    }
+
+    /** By what staff know it: its reference, or else its number. */
+    public @Nullable String name() {
+        return reference == null ? outTradeNo : reference;
     }
 
     /** When it was placed, as its id says. */
@@ -88,6 +121,12 @@ public record SeenOrder(
 
     /** The state as a list shows it. */
     public String state() {
+        if (PAID_ANOTHER_WAY.equals(reason)) {
+            return "Paid in another way";
+        }
+        if ("REPLACED".equals(reason)) {
+            return "Replaced";
+        }
         Long charged = paid == null ? amount : paid;
         if (refunded != null && charged != null) {
             return refunded < charged ? "Partially refunded" : "Refunded";
@@ -105,7 +144,7 @@ public record SeenOrder(
         return switch (ListedState.after(lastEvent).orElse(ListedState.PENDING)) {
             case PAID -> "good";
             case REFUND_FAILED -> "bad";
-            default -> isSettled() ? "plain" : "warn";
+            default -> PAID_ANOTHER_WAY.equals(reason) ? "good" : isSettled() ? "plain" : "warn";
         };
     }
 
@@ -126,6 +165,8 @@ public record SeenOrder(
                 paid == null ? other.paid : paid,
                 last.refunded,
                 null,
-                null);
+                null,
+                terms.reference,
+                reason == null ? other.reason : reason);
     }
 }

@@ -16,6 +16,7 @@ import dev.paysaga.console.page.MergedList;
 import dev.paysaga.console.page.MergedList.Row;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
+import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.webhook.WebhookDeliveryItem.Details;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +43,11 @@ public class WebhookPages extends ItemPages<Details> {
     private static final int LONGEST_PAGE = 200;
 
     private final ActionFlow flow;
+    private final OrderIndex index;
 
-    WebhookPages(Pages pages, ServiceClient services, BatchService batches, ActionFlow flow) {
+    WebhookPages(Pages pages, ServiceClient services, BatchService batches, ActionFlow flow, OrderIndex index) {
         super(pages, services, batches, new Kind<>("webhook", "v1/webhook-deliveries", Details.class, any -> true));
+        this.index = index;
         this.flow = flow;
     }
 
@@ -132,6 +135,7 @@ public class WebhookPages extends ItemPages<Details> {
                 .column("problem", WebhookDeliveryItem::lastProblem)
                 .column("created", WebhookDeliveryItem::createdAt)
                 .column("ended", WebhookDeliveryItem::finishedAt)
+                .column("reference", row -> index.reference(row.orderId()))
                 .read();
     }
 

@@ -1,7 +1,7 @@
 /**
  * The pages of webhook deliveries and failing endpoints. Start at {@code WebhookPages}.
  *
- * <p>Uses: action, client, page
+ * <p>Uses: action, client, page, recording
  */
 @NullMarked
 package dev.paysaga.console.webhook;

@@ -7,6 +7,7 @@ import dev.paysaga.console.workorder.domain.WorkOrderActions.Counterparty;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Input;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.saga.Names;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +26,7 @@ public record DecisionForm(String action, String note, String amount, String acc
 
     public DecisionForm {
         note = note.strip();
-        account = account.strip();
+        account = Names.normalized(account);
         currency = currency.strip().toUpperCase(Locale.ROOT);
     }
 

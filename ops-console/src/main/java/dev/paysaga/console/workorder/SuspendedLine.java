@@ -1,50 +1,66 @@
 package dev.paysaga.console.workorder;
 
-import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.client.WorkOrderText;
 import dev.paysaga.console.finance.CandidateItem;
-import dev.paysaga.console.finance.FinanceCalls;
-import dev.paysaga.console.page.Text;
+import dev.paysaga.console.order.OrderSummary;
+import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.events.Amounts;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
-import org.springframework.http.HttpStatus;
+import org.springframework.util.StringUtils;
 
 /**
  * The statement line that a work order is about.
  *
  * @param stored false for other work orders, and once the line's import is reversed
+ * @param otherPayments for an invoice's order, the order that records its payment in another way
  */
-public record SuspendedLine(boolean stored, List<CandidateItem> candidates, List<CandidateItem> matched) {
+public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<UUID, OrderSummary> otherPayments) {
 
-    static SuspendedLine of(WorkOrderItem order, FinanceCalls calls) {
-        if (!order.kind().equals("LINE_SUSPENDED")) {
-            return new SuspendedLine(false, List.of(), List.of());
-        }
-        Reply<CandidateItem.Page> reply =
-                calls.ask("v1/statement-lines/" + order.aggregateId() + "/candidates", CandidateItem.Page.class);
-        return new SuspendedLine(
-                reply.status() != HttpStatus.NOT_FOUND.value(),
-                reply.value() != null && order.isOpen() ? reply.value().transfers() : List.of(),
-                reply.value() == null
-                        ? List.of()
-                        : Objects.requireNonNullElse(reply.value().matched(), List.of()));
+    static final SuspendedLine NONE = new SuspendedLine(false, CandidateItem.Page.NONE, Map.of());
+
+    public boolean isRecorded(CandidateItem.Invoice invoice) {
+        return otherPayments.get(invoice.orderId()) instanceof OrderSummary record
+                && SeenOrder.PAID_ANOTHER_WAY.equals(record.reason());
+    }
+
+    /** Whether the invoice's page is being closed. */
+    public boolean isPending(CandidateItem.Invoice invoice) {
+        return otherPayments.get(invoice.orderId()) instanceof OrderSummary record && record.reason() == null;
+    }
+
+    /** What staff must rule out before they assign the line to this account. */
+    public List<UUID> questions(String account) {
+        var ids = new ArrayList<UUID>();
+        candidates.transfers().stream()
+                .filter(transfer -> transfer.account().equals(account))
+                .forEach(transfer -> ids.add(transfer.transferId()));
+        candidates.debts().stream()
+                .filter(debt -> debt.account().equals(account))
+                .forEach(debt -> ids.add(debt.workOrderId()));
+        candidates.invoices().stream()
+                .filter(invoice -> invoice.account().equals(account)
+                        && (!isRecorded(invoice) || !invoice.state().equals("UNPAID")))
+                .forEach(invoice -> ids.add(invoice.orderId()));
+        return ids;
     }
 
     /** Explains the work order of a line that is matched except for a difference; empty for any other. */
     Optional<WorkOrderText> difference(WorkOrderItem order) {
+        List<CandidateItem> matched = candidates.matched();
         if (matched.isEmpty()
                 || !(order.amount() instanceof Long difference)
                 || !(order.currency() instanceof String currency)) {
             return Optional.empty();
         }
         String transfers = matched.stream()
-                .map(transfer -> Text.words(transfer.kind()).toLowerCase(Locale.ROOT) + " " + transfer.reference()
-                        + " of " + Amounts.format(Math.abs(transfer.amount()), currency) + " for " + transfer.account())
+                .map(transfer -> StringUtils.uncapitalize(transfer.title()) + " of "
+                        + Amounts.format(Math.abs(transfer.amount()), currency) + " for " + transfer.account())
                 .collect(Collectors.joining(" and "));
         String amount = Amounts.format(Math.abs(difference), currency);
         boolean isShort =
@@ -57,15 +73,5 @@ public record SuspendedLine(boolean stored, List<CandidateItem> candidates, List
                         + " from the technical details instead.",
                 "PAY_OUT",
                 true));
-    }
-
-    /** Why the line should not be assigned to this account. */
-    Optional<String> warning(String account) {
-        return candidates.stream()
-                .filter(transfer -> transfer.account().equals(account))
-                .findFirst()
-                .map(transfer -> "This could post the money twice, and will be refused: " + account
-                        + " has an open transfer from " + transfer.date()
-                        + ". Go back and match the line with it.");
     }
 }

@@ -18,7 +18,6 @@ import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.client.WorkOrderText;
 import dev.paysaga.console.differences.DifferenceStore;
 import dev.paysaga.console.differences.RecordedDifference;
-import dev.paysaga.console.finance.FinanceCalls;
 import dev.paysaga.console.page.CsvFile;
 import dev.paysaga.console.page.CsvFile.Part;
 import dev.paysaga.console.page.Cursor;
@@ -40,6 +39,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     private final DifferenceStore differences;
     private final TransferPlanner planner;
     private final RedrivePlanner redrives;
-    private final FinanceCalls finance;
+    private final LineQuestions lines;
     private final OrderIndex index;
     private final JsonMapper json;
 
@@ -78,7 +78,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             DifferenceStore differences,
             TransferPlanner planner,
             RedrivePlanner redrives,
-            FinanceCalls finance,
+            LineQuestions lines,
             OrderIndex index,
             JsonMapper json) {
         super(pages, services, batches, KIND);
@@ -86,7 +86,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         this.differences = differences;
         this.planner = planner;
         this.redrives = redrives;
-        this.finance = finance;
+        this.lines = lines;
         this.index = index;
         this.json = json;
     }
@@ -186,6 +186,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 .column("decided", row -> row.item().resolvedAt())
                 .column("note", row -> row.item().note())
                 .column("amount", row -> majorUnits(row.item()))
+                .column("reference", row -> index.reference(row.item().about()))
                 .read();
     }
 
@@ -235,16 +236,16 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 new OneContent(
                         service,
                         order,
-                        order.orderNumber() == null
+                        order.orderName() == null
                                 ? index.find(order.aggregateId())
-                                        .map(SeenOrder::outTradeNo)
+                                        .map(SeenOrder::name)
                                         .orElse(null)
-                                : order.orderNumber(),
+                                : order.orderName(),
                         order.isOpen() ? offered(order) : List.of(),
                         service.equals(ServiceClient.CONSOLE)
                                 ? differences.find(id).orElse(null)
                                 : null,
-                        SuspendedLine.of(order, finance),
+                        lines.read(order, ""),
                         RefundCase.of(order, services),
                         flow.history(id, done),
                         requests(order),
@@ -280,7 +281,8 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             @RequestParam(defaultValue = "") String account,
             @RequestParam(defaultValue = "") String currency,
             @RequestParam(defaultValue = "") String refund,
-            @RequestParam(defaultValue = "") String confirmed) {
+            @RequestParam(defaultValue = "") String confirmed,
+            @RequestParam(defaultValue = "") List<UUID> otherMoney) {
         var form = new DecisionForm(action, note, amount, account, currency, refund);
         String page = "/work-orders/" + service + "/" + id;
         // Read first: if an earlier click has changed the refunds, that click is recorded by then.
@@ -297,6 +299,10 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         String refusal = choice instanceof RefundChoice.Refused refused ? refused.why() : form.refusal(order, option);
         if (refusal != null) {
             return show(HttpStatus.BAD_REQUEST, service, id, null, form, "Nothing was done. " + refusal);
+        }
+        Optional<View> question = lines.ask(key, order, form, otherMoney);
+        if (question.isPresent()) {
+            return question.get();
         }
         Plan plan = plan(key, service, story, option, form, choice);
         String purpose = choice instanceof RefundChoice.One one
@@ -323,7 +329,6 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 .find(order.id())
                 .map(difference -> DecisionForm.warning(difference, amount))
                 .filter(text -> !text.isEmpty())
-                .or(() -> SuspendedLine.of(order, finance).warning(form.account()))
                 .or(story::warning)
                 .orElse(option.equals(WorkOrderActions.REDRIVE) ? RedrivePlanner.WARNING : null);
         Map<String, List<String>> fields = Map.of(
@@ -341,7 +346,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     protected Item describe(Row<WorkOrderItem> row) {
         WorkOrderItem order = row.item();
         String summary = order.isOpenDebt()
-                ? RefundCase.of(order, services).text(order.orderNumber()).what()
+                ? RefundCase.of(order, services).text(order.orderName()).what()
                 : order.summary();
         return new Item(new Ticked(row.service(), order.id()), Text.words(order.kind()), summary, order.stake());
     }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.paysaga.console.recording.EventStore;
-import dev.paysaga.console.recording.OrderIndex;
-import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.console.shared.ConsoleProperties;
 import dev.paysaga.reconciliation.KafkaLog;
 import dev.paysaga.reconciliation.PublishedEvent;
@@ -130,9 +128,6 @@ class ConsoleIT {
 
     @Autowired
     private OrdersToCompare toCompare;
-
-    @Autowired
-    private OrderIndex index;
 
     @Autowired
     private MeterRegistry meters;
@@ -505,29 +500,6 @@ class ConsoleIT {
                     .extracting(PublishedEvent::id)
                     .contains(id);
         }
-    }
-
-    @Test
-    void any_number_of_old_settled_orders_is_deleted_and_unsettled_ones_stay() {
-        Instant longAgo = Instant.now().minus(Duration.ofDays(40));
-        String merchant = "m-" + UUID.randomUUID();
-        index.merge(IntStream.range(0, 5_003)
-                .mapToObj(i -> new SeenOrder(
-                        EventIds.next(i == 0 ? System.currentTimeMillis() : longAgo.toEpochMilli() + i),
-                        merchant,
-                        "T-" + i,
-                        "w",
-                        "EUR",
-                        1L,
-                        i == 1 ? "OrderPlaced" : "OrderPaid",
-                        longAgo))
-                .toList());
-
-        index.deleteOld(Duration.ofDays(30));
-
-        assertThat(jdbc.queryForList(
-                        "delete from orders_seen where merchant_id = ? returning out_trade_no", String.class, merchant))
-                .containsExactlyInAnyOrder("T-0", "T-1");
     }
 
     /** An event of another system. */

@@ -183,7 +183,8 @@ class FinancePagesIT extends LedgerServer {
     @Test
     void files_have_amounts_with_decimals_after_the_released_columns() throws Exception {
         assertThat(page("/finance/open?csv=true")).contains(",details,amount\r\n", ",77.00\r\n");
-        assertThat(page("/finance/sources/main?csv=true")).contains(",status,amount,fee\r\n", ",77.00,0.00\r\n");
+        assertThat(page("/finance/sources/main?csv=true"))
+                .contains(",status,amount,fee,order reference\r\n", ",77.00,0.00,\r\n");
     }
 
     @Test
@@ -202,6 +203,20 @@ class FinancePagesIT extends LedgerServer {
                 .singleElement()
                 .asString()
                 .contains("/v1/matches", StubFinance.LINE, StubFinance.TRANSFER);
+    }
+
+    @Test
+    void other_money_is_recorded_with_a_note_before_any_assignment() throws Exception {
+        String question = browser.submit(
+                        page(WORK_ORDER), "value=\"PAY_OUT\"", Map.of("amount", "77.00", "account", "acme/bob"))
+                .body();
+
+        browser.submit(question, "id=\"other-money\"", Map.of("note", "a gift"));
+
+        assertThat(StubFinance.POSTS)
+                .singleElement()
+                .asString()
+                .contains(StubFinance.LINE + "/other-money", StubFinance.TRANSFER, "a gift");
     }
 
     @Test

@@ -48,7 +48,9 @@ class MoneyFormsTest {
         var history = new ActionFlow.History(List.of(), null);
 
         Map.of(
-                        "source", new SourcePages.OneContent(SOURCE, null, "", List.of(), null, history, form, null),
+                        "source",
+                                new SourcePages.OneContent(
+                                        SOURCE, null, SourcePages.Filter.NONE, List.of(), null, history, form, null),
                         "sources", new SourcePages.ListContent(List.of(SOURCE), form, null))
                 .forEach((template, page) -> {
                     var html = new StringOutput();

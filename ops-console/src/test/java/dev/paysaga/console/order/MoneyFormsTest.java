@@ -51,6 +51,7 @@ class MoneyFormsTest {
                 null,
                 null,
                 null,
+                false,
                 false);
         var rows = new OrderRows(
                 List.of(paid),

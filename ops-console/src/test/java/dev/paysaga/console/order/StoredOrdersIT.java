@@ -73,6 +73,49 @@ class StoredOrdersIT extends LedgerServer {
     }
 
     @Test
+    void an_old_month_is_exported_whole_and_says_so_until_it_can_be(
+            @Autowired OrderBackfill backfill, @Autowired JdbcOperations jdbc) throws Exception {
+        String month = "/orders?csv=true&from=2024-03-01&to=2024-03-31";
+        StubOrders.DOWN.add("order-summaries");
+        IntStream.rangeClosed(0, 10_000)
+                .forEach(i -> StubOrders.add("N-" + i, "\"listed\": true, \"reference\": \"INV-" + i + "\""));
+        jdbc.update("update order_backfill set before = null, complete = false");
+        backfill.run();
+        assertThat(browser.get(month).body()).contains("INCOMPLETE");
+        StubOrders.DOWN.clear();
+
+        try {
+            backfill.run();
+
+            assertThat(browser.get(month).body().lines())
+                    .hasSize(10_002)
+                    .last()
+                    .asString()
+                    .endsWith(",INV-0,Paid");
+            assertThat(browser.get("/orders?q=INV-4711").body()).containsSubsequence(">INV-4711</a>", "N-4711");
+        } finally {
+            StubOrders.clear();
+            jdbc.update("delete from orders_seen where reference like 'INV-%'");
+        }
+    }
+
+    @Test
+    void a_payer_is_erased_after_a_confirmation_and_the_address_is_not_recorded() throws Exception {
+        StubOrders.add("P-1", PAYER);
+        StubOrders.add("P-2", PAYER);
+        String question = browser.submit(find(EMAIL).body(), "id=\"erase-payer\"", Map.of())
+                .body();
+        assertThat(StubServices.POSTS).isEmpty();
+
+        browser.submit(question, "id=\"erasure\"", Map.of());
+
+        assertThat(StubServices.POSTS).singleElement().asString().contains("payer-erasures", EMAIL);
+        assertThat(browser.get("/actions?csv=true").body())
+                .contains("Erase a payer")
+                .doesNotContain(EMAIL);
+    }
+
+    @Test
     void a_number_in_another_case_is_similar() throws Exception {
         UUID id = StubOrders.add("OLD-1", "");
 
@@ -96,7 +139,8 @@ class StoredOrdersIT extends LedgerServer {
         assertThat(find(EMAIL).body())
                 .containsSubsequence("The newest 50 orders; there are more", ">P-50<", ">P-49<", ">P-1<")
                 .doesNotContain(">P-0<", "%40")
-                .containsOnlyOnce(EMAIL);
+                .contains("51 payments have this address")
+                .doesNotContainPattern("(href|action)=\"[^\"]*" + EMAIL);
     }
 
     @ParameterizedTest

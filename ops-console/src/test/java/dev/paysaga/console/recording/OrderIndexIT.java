@@ -78,18 +78,13 @@ class OrderIndexIT extends PagesServer {
     }
 
     @Test
-    void a_late_dispute_lists_its_order_again_until_it_is_won() {
-        index.deleteOld(Duration.ofDays(30));
-        assertThat(index.find(id)).isEmpty();
+    void a_dispute_lists_an_order_that_the_index_lacks() {
+        jdbc.update("delete from orders_seen");
 
         record("2:disputed");
-        index.deleteOld(Duration.ofDays(30));
+
         assertThat(index.find(id).map(order -> order.outTradeNo() + " " + order.risk()))
                 .hasValue("N-1 Disputed");
-
-        record("3:won");
-        index.deleteOld(Duration.ofDays(30));
-        assertThat(index.find(id)).isEmpty();
     }
 
     @Test

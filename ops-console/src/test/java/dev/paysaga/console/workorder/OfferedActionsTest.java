@@ -135,7 +135,7 @@ class OfferedActionsTest {
                 "T-1",
                 WorkOrderActions.of(kind, null),
                 null,
-                new SuspendedLine(false, List.of(), List.of()),
+                SuspendedLine.NONE,
                 new RefundCase(order, null, null),
                 new ActionFlow.History(List.of(), null),
                 List.of(),

@@ -7,6 +7,7 @@ import dev.paysaga.console.client.WorkOrderText;
 import dev.paysaga.console.finance.CandidateItem;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,7 @@ class SuspendedLineTest {
             """)
     void a_difference_names_its_transfer_and_account(
             String kind, long amount, long difference, String what, String advice) {
-        var transfer = new CandidateItem(new UUID(0, 1), kind, "NO-1", amount, LocalDate.EPOCH, "acme/ada");
+        var transfer = new CandidateItem(new UUID(0, 1), kind, "NO-1", amount, LocalDate.EPOCH, "acme/ada", null);
         WorkOrderItem order = JsonMapper.builder()
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .build()
@@ -33,7 +34,10 @@ class SuspendedLineTest {
                                 + difference + "}",
                         WorkOrderItem.class);
 
-        WorkOrderText text = new SuspendedLine(true, List.of(), List.of(transfer))
+        WorkOrderText text = new SuspendedLine(
+                        true,
+                        new CandidateItem.Page(List.of(), List.of(transfer), List.of(), List.of(), List.of()),
+                        Map.of())
                 .difference(order)
                 .orElseThrow();
 

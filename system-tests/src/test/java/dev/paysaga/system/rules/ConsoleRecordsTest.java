@@ -51,6 +51,7 @@ final class ConsoleRecordsTest {
             "SessionTokens",
             "SignInCookie$Remembered",
             // Rows of its own database.
+            "OrderIndex$Backfill",
             "OrdersToCompare$Checked",
             "RecordedAction",
             "RecordedDifference",
@@ -61,7 +62,7 @@ final class ConsoleRecordsTest {
             // Only the page of one parked event has its content.
             "ParkedEventItem\\$Page\\.parkedEvents\\.(headers|payload|bytes|unreadable|behind) is not sent",
             // The lines of a preview are not stored yet.
-            "ImportItem\\.preview\\.(lineId|source|currency|status|matchId|workOrderId) is not sent",
+            "ImportItem\\.preview\\.(lineId|source|currency|status|matchId|workOrderId|orderReference) is not sent",
             // The schema is that of the request, and a request without an action is refused.
             ".*\\.proposal\\.decision\\.action can be null"));
 
@@ -129,6 +130,8 @@ final class ConsoleRecordsTest {
         response("FindPage$Payment", "account", "get /v1/payments");
         response("FindPage$Payer", "account", "post /v1/payer-searches");
         response("OrderSummary$Page", "order", "post /v1/order-searches");
+        response("OrderSummary$Page", "order", "get /v1/order-summaries");
+        response("PayerErasurePage$Erased", "account", "post /v1/payer-erasures");
         response("PaymentItem", "account", "get /v1/payments/{orderId}");
         response("LineItem", "account", "get /v1/statement-lines/{lineId}");
         response("CandidateItem$Page", "account", "get /v1/statement-lines/{lineId}/candidates");

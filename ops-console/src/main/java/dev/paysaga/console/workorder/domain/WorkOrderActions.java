@@ -256,6 +256,7 @@ public final class WorkOrderActions {
                     REPAID_TWICE,
                     CHARGED_BACK,
                     DUPLICATE_ORDER,
+                    PAID_TWICE,
                     RESERVATION_UNDECIDED,
                     REQUESTS_LOST,
                     EVENTS_LOST,

@@ -1,0 +1,26 @@
+@import dev.paysaga.console.order.OtherPaymentPages.Content
+@import dev.paysaga.console.page.Frame
+@param Frame frame
+@param Content page
+!{var order = page.order();}
+!{String address = frame.root() + "/orders/" + page.id();}
+@template.layout(frame = frame, title = "Record " + order.number() + " as paid in another way", content = @`
+<div class="narrow">
+<dl class="facts">
+<div><dt>Amount</dt><dd>${order.format(order.order().amount())}</dd></div>
+<div><dt>Merchant</dt><dd>${order.merchant()}</dd></div>
+</dl>
+@if(!frame.mayAct() || !frame.mayMoveMoney())
+<p>This action needs the scope <code>ops</code> and the money scope.</p>
+@else
+<form id="order-action" class="card" method="post" action="${address}/paid-another-way">
+@template.part.formFields(frame = frame)
+<input type="hidden" name="key" value="${frame.newKey()}">
+<p>Use this once you have the money, such as by bank transfer or in cash. Paysaga closes the payment page, notifies the shop, and refuses further payments for ${order.number()}. This cannot be undone.</p>
+@if(!order.restockable().isEmpty())<p>The reserved stock is released. Correct the stock when you ship the goods.</p>@endif
+<p><label>Internal note <input name="note" maxlength="1000"></label></p>
+<p class="buttons"><button>Record as paid</button> <a href="${address}">Back to the order</a></p>
+</form>
+@endif
+</div>
+`)
