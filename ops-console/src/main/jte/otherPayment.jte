@@ -3,7 +3,7 @@
 @param Frame frame
 @param Content page
 !{var order = page.order();}
-!{String address = frame.root() + "/orders/" + page.id();}
+!{String address = "/orders/" + page.id();}
 @template.layout(frame = frame, title = "Record " + order.number() + " as paid in another way", content = @`
 <div class="narrow">
 <dl class="facts">
@@ -13,13 +13,13 @@
 @if(!frame.mayAct() || !frame.mayMoveMoney())
 <p>This action needs the scope <code>ops</code> and the money scope.</p>
 @else
-<form id="order-action" class="card" method="post" action="${address}/paid-another-way">
+<form id="order-action" class="card" method="post" action="${frame.root()}${address}/paid-another-way">
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
 <p>Use this once you have the money, such as by bank transfer or in cash. Paysaga closes the payment page, notifies the shop, and refuses further payments for ${order.number()}. This cannot be undone.</p>
 @if(!order.restockable().isEmpty())<p>The reserved stock is released. Correct the stock when you ship the goods.</p>@endif
 <p><label>Internal note <input name="note" maxlength="1000"></label></p>
-<p class="buttons"><button>Record as paid</button> <a href="${address}">Back to the order</a></p>
+<p class="buttons"><button>Record as paid</button> <a href="${frame.root()}${address}">Back to the order</a></p>
 </form>
 @endif
 </div>

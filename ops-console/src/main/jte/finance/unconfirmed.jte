@@ -4,14 +4,14 @@
 @param Content page
 !{var order = page.order();}
 !{var form = page.form();}
-!{String address = frame.root() + "/work-orders/account/" + order.id();}
+!{String address = "/work-orders/account/" + order.id();}
 @template.layout(frame = frame, title = "Is this money already counted?", content = @`
 @template.finance.problem(problem = page.problem())
 <p class="lead">No money has moved yet. If this line of ${order.money()} is one of the items below, assigning it to ${form.account()} could post the money twice.</p>
 <div hx-get="${frame.root()}/finance/lines/${order.aggregateId().toString()}" hx-trigger="load" hx-select="#line"></div>
 @template.finance.candidates(frame = frame, order = order, line = page.line())
 <h2>None of these</h2>
-<form id="other-money" class="card" method="post" action="${address}/review">
+<form id="other-money" class="card" method="post" action="${frame.root()}${address}/review">
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
 <input type="hidden" name="action" value="${form.action()}">
@@ -21,6 +21,6 @@
 <input type="hidden" name="otherMoney" value="${id.toString()}">
 @endfor
 <p><label>What is this money for? <input name="note" required maxlength="1000" value="${form.note()}"></label></p>
-<p class="buttons"><button class="quiet">This is other money…</button> <a href="${address}">Back to the work order</a></p>
+<p class="buttons"><button class="quiet">This is other money…</button> <a href="${frame.root()}${address}">Back to the work order</a></p>
 </form>
 `)

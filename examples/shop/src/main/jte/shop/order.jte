@@ -24,7 +24,9 @@
     @elseif(order.nextAction() != null && !returned)
     <a class="button" id="payment-page" href="${order.nextAction().url()}">Continue to payment</a>
     <p><a href="/#basket">Change the basket or the payment method</a></p>
-    @elseif(order.status().equals("CANCELING"))
+    @elseif(order.instructionsUrl() != null)
+    <p><a href="${order.instructionsUrl()}">Show the earlier payment instructions</a></p>
+    @elseif(order.status().equals("CANCELING") && !order.wasPaidBefore())
     <p>If you have already paid, you will get a refund. For a direct debit, that can take a few business days.</p>
     @elseif(order.mayPayAgain())
     <form method="post" action="/checkout" id="again">

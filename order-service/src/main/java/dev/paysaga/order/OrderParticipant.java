@@ -144,6 +144,12 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
         Decision decision = WorkOrderReactions.resolve(command, workOrder, order(command, orders));
         orders.record(event.id(), event.cause().by(Actor.operator(command.getActor())), decision);
         orders.resolve(command);
+        // A recovery can leave an order queued behind one that has no more events to come.
+        if (decision.order().attempt().waitsFor() instanceof UUID awaited) {
+            orders.find(awaited)
+                    .or(() -> store.lock(awaited).find(awaited))
+                    .ifPresent(earlier -> Attempts.dequeueBehind(earlier, orders, event.cause()));
+        }
         return decision.events();
     }
 

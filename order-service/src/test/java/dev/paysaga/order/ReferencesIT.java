@@ -17,7 +17,9 @@ import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentDisputed;
 import dev.paysaga.events.PaymentProcessing;
 import dev.paysaga.events.PaymentVoided;
+import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.StockReleased;
+import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.testkit.TestTokens;
@@ -361,6 +363,29 @@ class ReferencesIT extends OrderTestBase {
     }
 
     @Test
+    void a_waiting_record_cannot_be_canceled_and_an_operator_can_make_it_look_again() throws Exception {
+        UUID first = payable("T-1");
+        UUID record = paidAnotherWay(first);
+        assertThat(problem(post("/v1/orders/" + record + "/cancel", ""))).isEqualTo("409 order-not-cancelable");
+        // As a recovery stores an outcome: without acting on it.
+        jdbc.sql(
+                        "update orders set state = ?, reason = 'REPLACED', action_url = null, deadline_at = null where order_id = ?")
+                .params(OrderStatus.CANCELED.code(), first)
+                .update();
+        expire(record);
+        await(() -> published(record).contains("SagaStuck"));
+        UUID stuck = jdbc.sql("select id from work_orders where aggregate_id = ?")
+                .param(record)
+                .query(UUID.class)
+                .single();
+
+        poll(new ResolveWorkOrder(stuck, record, merchant, "RESEND", null, null, "ops", null, null));
+
+        assertThat(order(record).get("reason").asString()).isEqualTo("PAID_ANOTHER_WAY");
+        assertThat(openKinds()).isEmpty();
+    }
+
+    @Test
     void staff_get_a_work_order_if_the_payer_had_just_paid_the_page() throws Exception {
         UUID first = payable("T-1");
         UUID record = paidAnotherWay(first);
@@ -371,7 +396,7 @@ class ReferencesIT extends OrderTestBase {
         assertThat(openKinds()).containsExactly("PAID_TWICE");
         assertThat(problem(post("/v1/orders/" + first + "/paid-another-way", "")))
                 .isEqualTo("409 already-paid");
-        assertThat(problem(post("/v1/orders/" + place() + "/paid-another-way", "")))
+        assertThat(problem(post("/v1/orders/" + place("T-2") + "/paid-another-way", "")))
                 .isEqualTo("409 no-reference");
     }
 

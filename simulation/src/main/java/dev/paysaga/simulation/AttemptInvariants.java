@@ -85,7 +85,7 @@ final class AttemptInvariants {
     }
 
     private static @Nullable String anotherWayIsNotLost(Saga saga) {
-        boolean decided = has(saga, Cancellation.PAID_ANOTHER_WAY) || has(saga, "CANCELED_BY_MERCHANT");
+        boolean decided = has(saga, Cancellation.PAID_ANOTHER_WAY);
         return saga.order()
                 .filter(order -> order.attempt().anotherWay() && !decided && !OtherPayments.isPaidTwice(order))
                 .map(order -> "it is " + order.status() + ", " + order.reason())

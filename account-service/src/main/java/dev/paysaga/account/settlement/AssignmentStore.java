@@ -138,7 +138,8 @@ final class AssignmentStore implements SuspendedLines {
                         row.getString(5)))
                 .list());
         candidates.invoices(assignment).stream()
-                .filter(invoice -> invoice.account().equals(account) && invoice.state() != InvoiceState.UNPAID)
+                .filter(invoice ->
+                        invoice.account().equals(account) && invoice.state().takesMoney())
                 .forEach(invoice -> found.add(new Unconfirmed(
                         invoice.orderId(),
                         invoice.state() == InvoiceState.PAID ? State.PAID_INVOICE : State.PAYABLE_INVOICE,

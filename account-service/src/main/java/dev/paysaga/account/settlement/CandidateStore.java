@@ -93,8 +93,9 @@ final class CandidateStore {
     private static final String INVOICES = LINE
             + """
             select distinct on (r.reference, p.merchant_id) r.order_id, r.reference, p.amount, p.merchant_account as account, p.state,
-                   p.refunded_amount + (select coalesce(sum(case kind when %s then amount when %s then -amount end), 0)
-                                        from transfers t where t.order_id = p.order_id) as returned,
+                   p.refunded_amount, (select coalesce(sum(case kind when %s then amount when %s then -amount end), 0)
+                                       from transfers t where t.order_id = p.order_id) as charged_back,
+                   (select card -> 'snapshot' -> 'disputes' @> '[{"open": true}]' from card_payments c where c.order_id = p.order_id) as disputed,
                    (select jsonb_exists(card -> 'facts', %s) from card_payments c where c.order_id = p.order_id) as canceled
             from l, payment_references r cross join lateral (select * from payments where order_id = r.order_id limit 1) p
             where r.lookup = any(:lookups) and p.currency = l.currency and p.merchant_account is not null
@@ -166,7 +167,11 @@ final class CandidateStore {
                                 row.getString("account"),
                                 InvoiceState.of(
                                         Coded.of(Payment.Status.class, row.getInt("state")),
-                                        row.getLong("amount") - row.getLong("returned"),
+                                        new InvoiceState.Money(
+                                                row.getLong("amount"),
+                                                row.getLong("refunded_amount"),
+                                                row.getLong("charged_back")),
+                                        row.getBoolean("disputed"),
                                         row.getBoolean("canceled"))))
                         .list()
                         .stream()

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail the same in words
  * @param version grows with each change
  * @param nextAction null unless the customer can pay on the provider's page now, or has a voucher to pay
+ * @param instructionsUrl an earlier order's voucher, which can still be paid
  * @param atRisk whether a fraud review or a dispute speaks against shipping
  */
 public record Order(
@@ -32,6 +33,7 @@ public record Order(
         int version,
         List<Line> lines,
         @Nullable NextAction nextAction,
+        @Nullable String instructionsUrl,
         boolean atRisk) {
 
     public record Line(String sku, @Nullable String description, long quantity, long unitPrice) {}
@@ -67,9 +69,17 @@ public record Order(
         return status.equals("CANCELED") && reference != null && !wasPaidBefore();
     }
 
-    /** Another order of this basket has the customer's money. */
+    /** Another order of this basket has the customer's money, or staff have recorded a payment. */
     public boolean wasPaidBefore() {
-        return "ALREADY_PAID".equals(reason);
+        return "ALREADY_PAID".equals(reason) || "PAID_ANOTHER_WAY".equals(reason);
+    }
+
+    /** Whether the basket's payment is this order's, or can still be. */
+    boolean countsForBasket() {
+        return hasPayment()
+                || status.equals("CREATED")
+                || status.equals("STOCK_RESERVED")
+                || "PAID_ANOTHER_WAY".equals(reason);
     }
 
     /**

@@ -132,12 +132,12 @@ final class Storefront {
         return find(number).orElseThrow(() -> new Exchange.Failure(404, "There is no order " + number + "."));
     }
 
-    /** The basket's order that has a payment, or else its newest. An order that another program placed may have no reference. */
+    /** The basket's newest order that counts, or else its newest. An order that another program placed may have no reference. */
     private Optional<Order> find(String number) {
         String query = URLEncoder.encode(number, UTF_8);
         List<Order> attempts = list("/v1/orders?limit=100&reference=" + query);
         return attempts.stream()
-                .filter(Order::hasPayment)
+                .filter(Order::countsForBasket)
                 .findFirst()
                 .or(() -> attempts.stream().findFirst())
                 .or(() -> list("/v1/orders?outTradeNo=" + query).stream().findFirst());

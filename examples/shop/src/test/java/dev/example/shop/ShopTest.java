@@ -161,6 +161,13 @@ class ShopTest {
         assertThat(get(PAGE).body()).contains("Partially refunded");
     }
 
+    @Test
+    void a_basket_that_was_paid_in_another_way_is_not_offered_again() throws Exception {
+        orders = ORDERS.replace("PARTIALLY_REFUNDED", "CANCELED\", \"reason\": \"PAID_ANOTHER_WAY");
+
+        assertThat(get(PAGE).body()).contains("You have already paid").doesNotContain("Try again");
+    }
+
     @ParameterizedTest
     @CsvSource({"'de-CH,de;q=0.9', de-CH", "'nl;q=1, en', nl", "*, ''", "german, ''", "'', ''"})
     void a_payment_at_the_provider_offers_all_methods_in_the_language_of_the_browser(String accepted, String locale)

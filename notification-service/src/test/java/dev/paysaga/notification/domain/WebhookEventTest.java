@@ -175,14 +175,14 @@ class WebhookEventTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ORDER_PROCESSING, 'The payment for order T-1001 is processing (not paid, do not ship): 6.00 EUR', Status: PROCESSING",
-        "ORDER_AUTHORIZED, 'Order T-1001 is ready to capture (at risk, do not ship): 6.00 EUR', Status: AUTHORIZED",
-        "PAYMENT_REVIEWED, Fraud review for order T-1001 (REJECTED), At risk: true",
-        "ORDER_CAPTURE_FAILED, Capture C-1 for order T-1001 failed: 6.00 EUR, Reason: card_declined",
-        "PAYMENT_DISPUTED, Dispute for order T-1001 (needs_response): 6.00 EUR, Withdrawn: 6.00 EUR",
-        "ORDER_CLOSED, Order T-1001 was canceled, Reason: ALREADY_PAID",
-        "ORDER_REFUNDED, Refund R-1 for order T-1001 was completed: 2.00 EUR, Total refunded: 2.00 EUR",
-        "ORDER_REFUND_FAILED, Refund R-2 for order T-1001 failed: 3.00 EUR, Merchant id: acme"
+        "ORDER_PROCESSING, 'The payment for order INV-4711 is processing (not paid, do not ship): 6.00 EUR', Status: PROCESSING",
+        "ORDER_AUTHORIZED, 'Order INV-4711 is ready to capture (at risk, do not ship): 6.00 EUR', Status: AUTHORIZED",
+        "PAYMENT_REVIEWED, Fraud review for order INV-4711 (REJECTED), At risk: true",
+        "ORDER_CAPTURE_FAILED, Capture C-1 for order INV-4711 failed: 6.00 EUR, Reason: card_declined",
+        "PAYMENT_DISPUTED, Dispute for order INV-4711 (needs_response): 6.00 EUR, Withdrawn: 6.00 EUR",
+        "ORDER_CLOSED, Order INV-4711: one attempt to pay was canceled, Reason: ALREADY_PAID",
+        "ORDER_REFUNDED, Refund R-1 for order INV-4711 was completed: 2.00 EUR, Total refunded: 2.00 EUR",
+        "ORDER_REFUND_FAILED, Refund R-2 for order INV-4711 failed: 3.00 EUR, Merchant id: acme"
     })
     void the_text_for_people_names_the_order(WebhookType type, String summary, String detail) {
         var text = new WebhookText(

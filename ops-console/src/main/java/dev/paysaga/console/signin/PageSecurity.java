@@ -51,6 +51,7 @@ class PageSecurity {
         "/actions/**",
         "/orders/**",
         "/find",
+        "/payer-erasure",
         "/feed/**",
         "/ledger/**",
         "/finance/**",

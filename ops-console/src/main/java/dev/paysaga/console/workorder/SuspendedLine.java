@@ -29,6 +29,12 @@ public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<U
                 && SeenOrder.PAID_ANOTHER_WAY.equals(record.reason());
     }
 
+    /** Whether the invoice has no money, and can take no other payment. */
+    public boolean awaitsLine(CandidateItem.Invoice invoice) {
+        return invoice.state().equals("REFUNDED")
+                || (isRecorded(invoice) && invoice.state().equals("UNPAID"));
+    }
+
     /** Whether the invoice's page is being closed. */
     public boolean isPending(CandidateItem.Invoice invoice) {
         return otherPayments.get(invoice.orderId()) instanceof OrderSummary record && record.reason() == null;
@@ -44,8 +50,7 @@ public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<U
                 .filter(debt -> debt.account().equals(account))
                 .forEach(debt -> ids.add(debt.workOrderId()));
         candidates.invoices().stream()
-                .filter(invoice -> invoice.account().equals(account)
-                        && (!isRecorded(invoice) || !invoice.state().equals("UNPAID")))
+                .filter(invoice -> invoice.account().equals(account) && !awaitsLine(invoice))
                 .forEach(invoice -> ids.add(invoice.orderId()));
         return ids;
     }

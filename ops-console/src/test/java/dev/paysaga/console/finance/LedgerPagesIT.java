@@ -93,7 +93,7 @@ class LedgerPagesIT extends LedgerServer {
                 .startsWith("\uFEFFmerchant,account,")
                 .contains("acme,'=a/b=1,WALLET,EUR,123456,0,123456,");
         assertThat(browser.get(SUSPENSE + "&csv=true").body())
-                .contains("PAY_OUT,EXTERNAL-EUR,~,600,EUR,-600,0,", ",ada,\r\n");
+                .contains("PAY_OUT,EXTERNAL-EUR,~,600,EUR,-600,0,", ",ada,,\r\n");
     }
 
     @Test

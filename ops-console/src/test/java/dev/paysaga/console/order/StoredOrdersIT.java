@@ -80,12 +80,12 @@ class StoredOrdersIT extends LedgerServer {
         IntStream.rangeClosed(0, 10_000)
                 .forEach(i -> StubOrders.add("N-" + i, "\"listed\": true, \"reference\": \"INV-" + i + "\""));
         jdbc.update("update order_backfill set before = null, complete = false");
-        backfill.run();
+        backfill.run(() -> "token");
         assertThat(browser.get(month).body()).contains("INCOMPLETE");
         StubOrders.DOWN.clear();
 
         try {
-            backfill.run();
+            backfill.run(() -> "token");
 
             assertThat(browser.get(month).body().lines())
                     .hasSize(10_002)

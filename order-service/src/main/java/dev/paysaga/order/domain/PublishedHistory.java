@@ -110,7 +110,7 @@ public final class PublishedHistory {
             return Optional.of(Reactions.startCanceling(recovered, Cancellation.REPLACED, null));
         }
         return Optional.of(
-                Reactions.cancel(rival) instanceof Outcome.Accepted
+                rival.isQueued() || Reactions.cancel(rival) instanceof Outcome.Accepted
                         ? References.alreadyPaid(rival.isQueued() ? rival.waitingFor(recovered.orderId()) : rival)
                         : Decision.withoutEvents(rival));
     }

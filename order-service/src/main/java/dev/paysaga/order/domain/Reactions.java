@@ -173,6 +173,11 @@ public final class Reactions {
 
     /** The merchant cancels the order. */
     public static Outcome cancel(Order now) {
+        if (OtherPayments.isPending(now)) {
+            return new Outcome.Refused(
+                    Refusal.ORDER_NOT_CANCELABLE,
+                    "Order " + now.orderId() + " records a payment in another way, which cannot be undone.");
+        }
         return switch (now.status()) {
             case CREATED, STOCK_RESERVED, PROCESSING, AUTHORIZED ->
                 new Outcome.Accepted(startCanceling(now, CANCELED_BY_MERCHANT, null));

@@ -96,6 +96,15 @@ final class StripeErrors {
                 : new ProviderFailure(ProviderFailure.Kind.UNAVAILABLE, "The request to Stripe failed: " + cause);
     }
 
+    /** Tells a failure that concerns only the requested object from one of the whole account. */
+    static ProviderFailure failureOfObject(Exception failure) {
+        ProviderFailure general = failure(failure);
+        Trace trace = trace(failure);
+        return failure instanceof RuntimeException || (trace.status() == 400 && !isTransient(trace.detail()))
+                ? new ProviderFailure(ProviderFailure.Kind.NOT_UNDERSTOOD, String.valueOf(general.getMessage()))
+                : general;
+    }
+
     private static Trace trace(Exception failure) {
         return switch (failure) {
             case ApiConnectionException e -> new Trace(0, null, e.getMessage());

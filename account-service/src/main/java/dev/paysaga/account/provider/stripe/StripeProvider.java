@@ -176,7 +176,7 @@ final class StripeProvider implements PaymentProvider {
             if (e instanceof InvalidRequestException invalid && "resource_missing".equals(invalid.getCode())) {
                 return Set.of();
             }
-            throw StripeErrors.failure(e);
+            throw StripeErrors.failureOfObject(e);
         }
     }
 

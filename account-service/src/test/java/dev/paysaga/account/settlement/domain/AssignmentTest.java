@@ -3,6 +3,7 @@ package dev.paysaga.account.settlement.domain;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.settlement.domain.Assignment.Facts;
 import dev.paysaga.account.settlement.domain.Assignment.Origin;
 import dev.paysaga.account.settlement.domain.Assignment.Part;
@@ -85,5 +86,27 @@ class AssignmentTest {
             """)
     void a_reference_is_looked_up_in_any_spelling(String text, String lookup) {
         assertThat(new AssignedLine(LINE, text).lookups()).contains(lookup);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # status,    refunded, charged back, disputed, canceled, state
+            AUTHORIZING, 0,        0,            false,    false,    PAYABLE
+            CAPTURED,    59,       0,            false,    false,    PAID
+            CAPTURED,    0,        60,           true,     false,    PAID
+            CAPTURED,    0,        60,           false,    false,    UNPAID
+            CAPTURED,    20,       40,           false,    false,    REFUNDED
+            REFUNDED,    60,       0,            false,    false,    REFUNDED
+            REFUNDED,    60,       0,            false,    true,     UNPAID
+            """)
+    void an_invoice_is_paid_while_its_order_can_keep_money(
+            Payment.Status status,
+            long refunded,
+            long chargedBack,
+            boolean disputed,
+            boolean canceled,
+            InvoiceState state) {
+        assertThat(InvoiceState.of(status, new InvoiceState.Money(60, refunded, chargedBack), disputed, canceled))
+                .isEqualTo(state);
     }
 }

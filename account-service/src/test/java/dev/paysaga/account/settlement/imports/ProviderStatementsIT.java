@@ -53,6 +53,13 @@ class ProviderStatementsIT extends SettlementTestBase {
         stripe.refund(page(order), 500);
         eventually(() -> assertThat(stripe.traffic().callbacksPending()).isZero());
         imported(provider, "", stripe.itemizedReport());
+        matchAfterAskingTheProvider();
+        assertThat(lines(provider, "SUSPENDED")).isEmpty();
+        // Release 0.5.0 suspended it without a response.
+        jdbc.sql("""
+                with due as (update statement_lines set due_at = now() where source = ? and status = 'OPEN' returning line_id)
+                update line_inquiries set answered = true where line_id in (select line_id from due)
+                """).param(provider).update();
         matching.run();
 
         JsonNode refusal = json(decide(

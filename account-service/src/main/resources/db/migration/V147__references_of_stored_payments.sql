@@ -1,4 +1,4 @@
--- Apart from V143, so that payments are not locked while this reads them.
+-- Apart from V143 and V144, so that payments are not locked while this reads them.
 insert into payment_references
 select order_id, card -> 'options' ->> 'reference' from card_payments where card -> 'options' ->> 'reference' is not null
 on conflict do nothing;
