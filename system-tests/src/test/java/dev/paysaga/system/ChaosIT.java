@@ -2,6 +2,8 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +35,20 @@ class ChaosIT {
         assertClean(PAYSAGA.run("chaos", "--minutes", "10", "--rate", "10"));
     }
 
+    @Test
+    @Tag("nightly")
+    void each_service_is_killed_at_each_point_of_each_step() {
+        CommandLine.Result steps = PAYSAGA.run("chaos", "steps");
+
+        assertClean(steps);
+        assertThat(steps.output().replaceAll(" +", " "))
+                .contains(
+                        "| order | POST /v1/orders | ok | ok | ok |",
+                        "| account | provider's response: PaymentCaptured | ok | ok | ok |",
+                        "| inventory | PaymentDeclined | ok | ok | ok |",
+                        "| notification | OrderRefunded | ok | n/a | ok |");
+    }
+
     /** On a stack of its own, which these faults change permanently. */
     @Test
     @Tag("nightly")
@@ -62,5 +78,8 @@ class ChaosIT {
                 .contains("| lost | 0 |")
                 .contains("| doubled | 0 |");
         assertThat(chaos.code()).isZero();
+        assertThat(Path.of(chaos.output().replaceAll("(?s).*The page of this run: (\\V+).*", "$1")))
+                .content(StandardCharsets.UTF_8)
+                .contains("was lost or doubled", " to recover", "dot WALLET\" d=\"M");
     }
 }

@@ -127,22 +127,6 @@ class OutagesIT {
     }
 
     @Test
-    void events_without_an_acknowledgement_are_sent_again_after_the_service_was_killed() {
-        stack.pause("kafka");
-        List<String> orders = place("A", 50);
-        assertThat(Await.holds(SETTLING, () -> lagSeconds("order") > 2))
-                .as("acknowledgements are pending")
-                .isTrue();
-
-        stack.kill("order");
-        stack.resume("kafka");
-        stack.start("order");
-
-        allPaid(orders);
-        assertSentInOrder(orders);
-    }
-
-    @Test
     void only_one_of_two_replicas_relays_after_the_leader_was_paused() {
         stack.start("order#2");
         try {

@@ -53,28 +53,19 @@ class RouteAccessIT {
 
     /** By placeholder, in the database of the service that gets the request. */
     private static final Map<String, String> LOOKUPS = Map.ofEntries(
-            Map.entry("cardOrder",
-            "select order_id from orders where out_trade_no = 'card'"),
-            Map.entry("invoice",
-            "select order_id from orders where out_trade_no = 'invoice'"),
-            Map.entry("providerAccountId",
-            "select provider_account_id from provider_accounts"),
-            Map.entry("apiKey",
-            "select id from api_keys where created_by = 'bob'"),
-            Map.entry("line",
-            "select line_id from statement_lines where status <> 'NEW'"),
-            Map.entry("importId",
-            "select import_id from statement_lines"),
-            Map.entry("deposit",
-            "select transfer_id from transfers where kind = 'DEPOSIT' and amount = 900"),
-            Map.entry("suspended",
-            "select id from work_orders where amount is not null and status = 'OPEN'"),
-            Map.entry("delivery",
-            "select delivery_id from webhook_deliveries where merchant_id = 'acme' and status = 'DELIVERED'"),
-            Map.entry("parked",
-            "select id from parked_events order by id"),
-            Map.entry("parkedWorkOrder",
-            "select id from work_orders where kind = 'EVENT_PARKED' order by id"));
+            Map.entry("cardOrder", "select order_id from orders where out_trade_no = 'card'"),
+            Map.entry("invoice", "select order_id from orders where out_trade_no = 'invoice'"),
+            Map.entry("providerAccountId", "select provider_account_id from provider_accounts"),
+            Map.entry("apiKey", "select id from api_keys where created_by = 'bob'"),
+            Map.entry("line", "select line_id from statement_lines where status <> 'NEW'"),
+            Map.entry("importId", "select import_id from statement_lines"),
+            Map.entry("deposit", "select transfer_id from transfers where kind = 'DEPOSIT' and amount = 900"),
+            Map.entry("suspended", "select id from work_orders where amount is not null and status = 'OPEN'"),
+            Map.entry(
+                    "delivery",
+                    "select delivery_id from webhook_deliveries where merchant_id = 'acme' and status = 'DELIVERED'"),
+            Map.entry("parked", "select id from parked_events order by id"),
+            Map.entry("parkedWorkOrder", "select id from work_orders where kind = 'EVENT_PARKED' order by id"));
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, String> constants =

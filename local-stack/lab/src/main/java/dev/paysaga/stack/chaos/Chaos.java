@@ -21,18 +21,23 @@ import dev.paysaga.stack.chaos.faults.RequestGaps;
 import dev.paysaga.stack.chaos.faults.RunLog;
 import dev.paysaga.stack.chaos.faults.ScheduledFault;
 import dev.paysaga.stack.chaos.faults.StandbyFaults;
+import dev.paysaga.stack.chaos.page.OrderTime;
+import dev.paysaga.stack.chaos.page.RunPage;
+import dev.paysaga.stack.chaos.steps.StepRun;
 import dev.paysaga.stack.chaos.verdict.CardVerdict;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.chaos.verdict.Evidence;
 import dev.paysaga.stack.chaos.verdict.RunAudit;
 import dev.paysaga.stack.chaos.verdict.RunTotals;
 import dev.paysaga.stack.chaos.verdict.SchemaAudit;
+import dev.paysaga.stack.chaos.verdict.StepTable;
 import dev.paysaga.stack.chaos.verdict.Verdict;
 import dev.paysaga.stack.chaos.verdict.WebhookAudit;
 import dev.paysaga.stack.client.LedgerClient;
 import dev.paysaga.stack.client.NoResponse;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.processes.Await;
+import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.InFlight;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.PaymentSystem;
@@ -42,7 +47,9 @@ import dev.paysaga.stack.restart.GracefulRestart;
 import java.io.PrintStream;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +90,9 @@ public final class Chaos {
     private final AtomicBoolean abandoned = new AtomicBoolean();
     private final ScheduleRunner runner;
     private final @Nullable StandbyFaults standbys;
+    private final List<String> limits = new ArrayList<>();
+    private List<OrderTime> orderTimes = List.of();
+    private volatile @Nullable StepRun stepRun;
 
     /** @param out receives a line for each fault */
     public Chaos(PaymentSystem system, PrintStream out) {
@@ -138,7 +148,7 @@ public final class Chaos {
             setting += ", only " + FaultNames.format(named);
         }
         out.printf("%s, seed %d: %d faults%n", setting, seed, schedule.size());
-        network.limits().forEach(out::println);
+        network.limits().forEach(this::reportLimit);
         var counts = new LinkedHashMap<String, Long>();
         ClientLoad.TaskChoice tasks =
                 (number, random) -> standbys == null ? ClientTask.draw(random) : ClientTask.drawForFailovers(random);
@@ -162,6 +172,55 @@ public final class Chaos {
             }
             return named == null ? faults : faults.requiring(named, schedule);
         });
+    }
+
+    /** Kills each service at each point of each step. */
+    public ChaosResult steps(NetworkFaults network) {
+        try (var steps = new StepRun(system, network, out)) {
+            stepRun = steps;
+            var cards = new CardClients(system, services, 0);
+            return check(
+                    0,
+                    "Every service killed at every step",
+                    (number, random) -> ClientTask.BUY,
+                    cards,
+                    new LinkedHashMap<>(),
+                    (clients, supervisor, recovery) -> {
+                        Instant start = Instant.now();
+                        steps.run(clients, (victims, kill) -> {
+                            victims.forEach(supervisor::holdDown);
+                            Instant killed;
+                            try {
+                                killed = kill.get();
+                            } finally {
+                                victims.forEach(supervisor::release);
+                            }
+                            var fault = new ScheduledFault(
+                                    Duration.between(start, killed),
+                                    Fault.KILL,
+                                    victims.containsAll(Databases.SERVICES)
+                                            ? "all four services"
+                                            : String.join(" and ", victims),
+                                    Duration.ZERO);
+                            runner.awaitRecovery(fault, killed, recovery::measure);
+                        });
+                        return runner.evidence(log.outages().size());
+                    });
+        } finally {
+            stepRun = null;
+        }
+    }
+
+    /** The HTML page of the run that has just ended. The databases must still be up. */
+    String page(ChaosResult result, String command) {
+        return new RunPage(
+                        result, command, limits, orderTimes, log.outages(), new ChaosReport(system, log, out)::timeline)
+                .html();
+    }
+
+    private void reportLimit(String limit) {
+        limits.add(limit);
+        out.println(limit);
     }
 
     private Map<Fault, List<String>> targets(@Nullable Set<Fault> named, NetworkFaults network) {
@@ -300,9 +359,12 @@ public final class Chaos {
                 services.repeats().longest());
     }
 
-    /** Starts no more processes, because the run was interrupted. */
+    /** Starts no more processes and holds no more orders, because the run was interrupted. */
     public void abandon() {
         abandoned.set(true);
+        if (stepRun instanceof StepRun steps) {
+            steps.abandon();
+        }
     }
 
     private interface Disturbance {
@@ -359,7 +421,7 @@ public final class Chaos {
             if (system.reachesLoopback()) {
                 servers.open(clients.merchants());
             } else {
-                out.println("The services cannot reach this machine: no webhooks.");
+                reportLimit("The services cannot reach this machine: no webhooks.");
             }
             Evidence.Faults faults = disturbance.run(clients, supervisor, recovery);
             ClientOutcomes outcomes = clients.outcomes();
@@ -388,13 +450,20 @@ public final class Chaos {
             servers.await(SETTLING);
 
             waiting.until("the responses are compared with the databases");
+            StepRun steps = stepRun;
+            if (steps != null) {
+                broken.addAll(steps.audit());
+            }
+            orderTimes = OrderTime.read(system.databases(), run, promises.requested());
             broken.addAll(audit.broken(promises, pending.none()));
             if (runner.recoveries().containsKey(Fault.REGISTRY_EMPTIED)) {
                 broken.addAll(SchemaAudit.of(system, run));
             }
             broken.addAll(WebhookAudit.of(system.databases(), run, servers.arrivals()));
             counts.put("webhooks", (long) servers.arrivals().size());
-            if (cardVerdict != null) {
+            if (cardVerdict != null && steps != null) {
+                broken.addAll(cardVerdict.differences(new HashMap<>()));
+            } else if (cardVerdict != null) {
                 broken.addAll(cardVerdict.differences(counts));
                 waiting.until("the provider's statements are imported and matched");
                 broken.addAll(cardVerdict.settlement(LedgerClient.of(system), counts));
@@ -415,7 +484,8 @@ public final class Chaos {
                             outcomes.firstReason(),
                             services.repeats().silentRoutes()),
                     totals.work(cards != null, books),
-                    finalOrderPaid);
+                    finalOrderPaid,
+                    steps == null ? StepTable.NONE : steps.table());
             var result = new ChaosResult(
                     seed,
                     setting,

@@ -19,17 +19,25 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "chaos",
@@ -40,6 +48,30 @@ public final class ChaosCommand extends PaysagaCommand {
 
     /** From this number of minutes on, faster starts save more time than the creation of their caches takes. */
     private static final int LONG_RUN_MINUTES = 10;
+
+    /** The options that do not choose random faults. */
+    private static final Set<String> OF_STEPS = Set.of("--against", "--markdown", "--html");
+
+    enum Mode {
+        RANDOM,
+        STEPS
+    }
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "steps",
+            description = "Kill each service at each step of the saga, instead of injecting random faults."
+                    + " Takes only --against, --html and --markdown.")
+    private Mode mode = Mode.RANDOM;
+
+    @Spec
+    private @Nullable CommandSpec typed;
+
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "Write the run's page here, instead of under .paysaga/chaos/.")
+    private @Nullable Path html;
 
     @Option(
             names = "--minutes",
@@ -105,6 +137,17 @@ public final class ChaosCommand extends PaysagaCommand {
 
     @Override
     public Integer call() {
+        for (OptionSpec option :
+                Objects.requireNonNull(typed).commandLine().getParseResult().matchedOptions()) {
+            if (mode == Mode.STEPS && !OF_STEPS.contains(option.longestName())) {
+                throw usageError(option.longestName() + " does not apply to chaos steps");
+            }
+        }
+        if (html != null
+                && (Files.isDirectory(html)
+                        || !Files.isWritable(html.toAbsolutePath().resolveSibling(".")))) {
+            throw usageError("--html must name a file in a folder that exists and is writable");
+        }
         if (minutes <= 0 || rate < 1 || every < 1) {
             throw usageError("--minutes and --rate must be positive, --every at least 1");
         }
@@ -162,6 +205,10 @@ public final class ChaosCommand extends PaysagaCommand {
 
     /** The arguments that give the same clients and the same schedule. */
     String arguments(long usedSeed) {
+        String backend = against == Backend.COMPOSE ? " --against compose" : "";
+        if (mode == Mode.STEPS) {
+            return "chaos steps" + backend;
+        }
         Set<Fault> named = namedFaults();
         return "chaos --minutes " + plain(minutes) + " --rate " + rate + " --seed " + usedSeed + " --every "
                 + plain(every)
@@ -171,7 +218,7 @@ public final class ChaosCommand extends PaysagaCommand {
                         ? ""
                         : " --standbys " + standbys.name().toLowerCase(Locale.ROOT))
                 + (pooler ? " --pooler" : "")
-                + (against == Backend.COMPOSE ? " --against compose" : "");
+                + backend;
     }
 
     private static String plain(double number) {
@@ -180,8 +227,13 @@ public final class ChaosCommand extends PaysagaCommand {
 
     private ChaosResult inContainers(@Nullable Set<Fault> named) {
         ComposeSystem system = compose();
-        try (var networks = new ContainerNetworks(system)) {
-            return run(new Chaos(system, Terminal.OUT), networks, named);
+        var chaos = new Chaos(system, Terminal.OUT);
+        var networks = new ContainerNetworks(system);
+        Thread interruption = onInterruption(chaos, networks::close);
+        try (networks) {
+            return run(chaos, networks, named);
+        } finally {
+            removeHook(interruption);
         }
     }
 
@@ -194,16 +246,15 @@ public final class ChaosCommand extends PaysagaCommand {
                 standbys == StandbyMode.NONE ? null : new StandbyFaults(stack, standbys, stack.databases());
         var chaos = new Chaos(stack, Map.of(), standbyFaults, Terminal.OUT);
         // After an interruption, no process may stay paused, or connected to proxies that no longer exist.
-        var interruption = new Thread(() -> {
-            chaos.abandon();
-            direct.down();
-        });
-        Runtime.getRuntime().addShutdownHook(interruption);
+        Thread interruption = onInterruption(chaos, direct::down);
         try (proxies) {
             // Running processes are connected directly, and must start again to use the proxies.
             stack.down();
             if (standbys != StandbyMode.NONE) {
                 stack.useStandbys(standbys);
+            }
+            if (mode == Mode.STEPS) {
+                stack.useDemoDeadlines();
             }
             Terminal.OUT.println(pooler ? "Starting behind PgBouncer ..." : "Starting ...");
             stack.up(Map.of());
@@ -218,6 +269,18 @@ public final class ChaosCommand extends PaysagaCommand {
         }
     }
 
+    private static Thread onInterruption(Chaos chaos, Runnable cleanUp) {
+        var hook = new Thread(() -> {
+            try {
+                chaos.abandon();
+            } finally {
+                cleanUp.run();
+            }
+        });
+        Runtime.getRuntime().addShutdownHook(hook);
+        return hook;
+    }
+
     private static void removeHook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
@@ -227,6 +290,17 @@ public final class ChaosCommand extends PaysagaCommand {
     }
 
     private ChaosResult run(Chaos chaos, NetworkFaults network, @Nullable Set<Fault> named) {
+        ChaosResult result = mode == Mode.STEPS ? chaos.steps(network) : runRandom(chaos, network, named);
+        String time = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")
+                .withZone(ZoneId.systemDefault())
+                .format(Instant.now());
+        Path file = (html == null ? Layout.here().state().resolve("chaos/" + time + ".html") : html).toAbsolutePath();
+        Layout.write(file, chaos.page(result, Layout.command(arguments(result.seed()))));
+        Terminal.OUT.printf("%nThe page of this run: %s%n", file);
+        return result;
+    }
+
+    private ChaosResult runRandom(Chaos chaos, NetworkFaults network, @Nullable Set<Fault> named) {
         return chaos.run(
                 named,
                 network,

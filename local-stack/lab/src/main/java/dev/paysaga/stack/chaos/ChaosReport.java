@@ -25,18 +25,18 @@ record ChaosReport(PaymentSystem system, RunLog log, PrintStream out) {
         result.tolerated().forEach(difference -> out.println("  tolerated: " + difference));
         out.println();
         out.print(result.markdown());
+        String seed = result.isRandom() ? " The seed is " + result.seed() + "." : "";
         if (result.verdict() == Verdict.INCONCLUSIVE) {
-            out.printf(
-                    "%nINCONCLUSIVE: no check found a difference, but this run proves too little. The seed is %d.%n",
-                    result.seed());
+            out.printf("%nINCONCLUSIVE: no check found a difference, but this run proves too little.%s%n", seed);
         } else if (result.verdict() == Verdict.NOT_CLEAN) {
-            out.printf("%nNOT CLEAN. The seed is %d.%n", result.seed());
+            out.printf("%nNOT CLEAN.%s%n", seed);
             if (!result.pending().isEmpty()) {
                 out.println("  still in flight: " + result.pending());
             }
             result.wrong().stream().limit(50).forEach(difference -> out.println("  ✗ " + difference));
             result.wrong().stream()
-                    .flatMap(difference -> orderId(difference.subject()).stream())
+                    .flatMap(difference ->
+                            OrderTimeline.ids(difference.subject()).limit(1))
                     .distinct()
                     .limit(PRINTED_ORDERS)
                     .forEach(this::printTimeline);
@@ -50,25 +50,21 @@ record ChaosReport(PaymentSystem system, RunLog log, PrintStream out) {
     /** The history of an order together with the faults. */
     private void printTimeline(UUID orderId) {
         out.printf("%n  %s%n", orderId);
+        var lines = new ArrayList<>(timeline(orderId));
+        log.entries().forEach(entry -> lines.add(new RunLog.Entry(entry.at(), "FAULT        " + entry.text())));
+        lines.sort(Comparator.comparing(RunLog.Entry::at));
+        lines.forEach(line -> out.printf("    %s  %s%n", time(line.at()), line.text()));
+    }
+
+    List<RunLog.Entry> timeline(UUID orderId) {
         try {
-            var lines = new ArrayList<>(OrderTimeline.of(system.databases(), orderId));
-            log.entries().forEach(entry -> lines.add(new RunLog.Entry(entry.at(), "FAULT        " + entry.text())));
-            lines.sort(Comparator.comparing(RunLog.Entry::at));
-            lines.forEach(line -> out.printf("    %s  %s%n", time(line.at()), line.text()));
+            return OrderTimeline.of(system.databases(), orderId);
         } catch (SQLException e) {
-            out.println("    cannot be read: " + e.getMessage());
+            return List.of(new RunLog.Entry(Instant.now(), "cannot be read: " + e.getMessage()));
         }
     }
 
     private static String time(Instant at) {
         return at.truncatedTo(java.time.temporal.ChronoUnit.MILLIS).toString();
-    }
-
-    private static List<UUID> orderId(String subject) {
-        try {
-            return List.of(UUID.fromString(subject.substring(0, Math.min(36, subject.length()))));
-        } catch (IllegalArgumentException noOrderId) {
-            return List.of();
-        }
     }
 }

@@ -8,21 +8,21 @@ import dev.paysaga.stack.chaos.faults.ScheduledFault;
 import dev.paysaga.stack.chaos.verdict.Evidence;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Injects each fault of a schedule at its time, and records whether that worked and how long the recovery took. */
 final class ScheduleRunner {
 
     private final RunLog log;
     private final PrintStream out;
-    private final Map<Fault, List<Duration>> recoveries = new ConcurrentHashMap<>();
     private final List<String> notInjected = new CopyOnWriteArrayList<>();
     private final List<String> notRecovered = new CopyOnWriteArrayList<>();
     private final List<Difference> failedFailovers = new CopyOnWriteArrayList<>();
@@ -52,13 +52,18 @@ final class ScheduleRunner {
                 for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
                     LockSupport.parkNanos(left);
                 }
+                Instant began = Instant.now();
                 if (inject(fault, injector)) {
-                    recovered(fault, recovery.get());
+                    awaitRecovery(fault, began, recovery);
                 }
             });
         }
         Concurrently.run(tasks);
-        return new Evidence.Faults(schedule.size(), notInjected, notRecovered);
+        return evidence(schedule.size());
+    }
+
+    Evidence.Faults evidence(int scheduled) {
+        return new Evidence.Faults(scheduled, notInjected, notRecovered);
     }
 
     private boolean inject(ScheduledFault fault, Consumer<ScheduledFault> injector) {
@@ -76,10 +81,11 @@ final class ScheduleRunner {
         }
     }
 
-    private void recovered(ScheduledFault fault, Duration after) {
-        recoveries
-                .computeIfAbsent(fault.fault(), kind -> new CopyOnWriteArrayList<>())
-                .add(after);
+    /** Measures and reports the recovery from a fault that has just ended. */
+    void awaitRecovery(ScheduledFault fault, Instant began, Supplier<Duration> recovery) {
+        Instant ended = Instant.now();
+        Duration after = recovery.get();
+        log.add(new RunLog.Outage(fault.fault(), fault.toString(), began, ended, after, RecoveryProbe.paid(after)));
         if (!RecoveryProbe.paid(after)) {
             notRecovered.add(fault.toString());
         }
@@ -93,7 +99,9 @@ final class ScheduleRunner {
 
     /** The time from the end of each fault until an order was paid, by kind of fault. */
     Map<Fault, List<Duration>> recoveries() {
-        return Map.copyOf(recoveries);
+        return log.outages().stream()
+                .collect(Collectors.groupingBy(
+                        RunLog.Outage::fault, Collectors.mapping(RunLog.Outage::recovery, Collectors.toList())));
     }
 
     List<Difference> failedFailovers() {

@@ -41,6 +41,13 @@ final class ChaosCommandTest {
     }
 
     @Test
+    void steps_are_repeated_without_a_seed_and_refuse_the_options_of_random_faults() {
+        assertThat(parse("Steps --against compose").arguments(0)).isEqualTo("chaos steps --against compose");
+        assertThatThrownBy(parse("steps --rate 5")::call).hasMessage("--rate does not apply to chaos steps");
+        assertThatThrownBy(parse("--html no-such-folder/run.html")::call).hasMessageContaining("a folder that exists");
+    }
+
+    @Test
     void the_help_lists_the_kinds_and_warns_of_the_permanent_ones() {
         String help = new CommandLine(new ChaosCommand()).getUsageMessage(Ansi.OFF);
 

@@ -1,6 +1,7 @@
 package dev.paysaga.stack.chaos.clients;
 
 import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.stack.client.SandboxConnection;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.processes.PaymentSystem;
@@ -61,6 +62,11 @@ public final class CardClients {
         } else {
             new CardClient(shop, provider, services, intents, number, random).run();
         }
+    }
+
+    void pay(ShopClient shop, String orderId, Intent intent) {
+        intents.put(orderId, intent);
+        Objects.requireNonNull(connections.get(shop.merchantId())).account().pay(intent.page(), TestCard.PAYS);
     }
 
     /** Ends the provider's faults, and lets it finish its pending work. */

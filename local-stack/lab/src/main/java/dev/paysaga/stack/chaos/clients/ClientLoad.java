@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,6 +62,7 @@ public final class ClientLoad {
     private final List<ShopClient> shops = new ArrayList<>();
     private final Semaphore permits = new Semaphore(CONCURRENT_CLIENTS, true);
     private final ClientOutcomes outcomes;
+    private final Promises promises;
 
     /** @param cards serves every third client; null for wallet orders only */
     public ClientLoad(
@@ -75,6 +77,7 @@ public final class ClientLoad {
         this.seed = seed;
         this.tasks = tasks;
         this.requests = requests;
+        this.promises = promises;
         this.outcomes = new ClientOutcomes(promises);
         for (int number = 1; number <= MERCHANTS; number++) {
             shops.add(new ShopClient(services, promises, name + "-" + number));
@@ -82,7 +85,7 @@ public final class ClientLoad {
     }
 
     public void prepare() {
-        shops.forEach(ShopClient::open);
+        Concurrently.run(shops.stream().<Runnable>map(shop -> shop::open).toList());
         if (cards != null) {
             cards.connect(merchants(), seed);
         }
@@ -122,6 +125,17 @@ public final class ClientLoad {
                 threads.execute(() -> outcomes.run("client " + client, () -> serve(client)));
             }
         }
+    }
+
+    /**
+     * Runs one client in this thread.
+     *
+     * @param merchant its index in {@link #merchants}
+     */
+    public void follow(Flow flow, int merchant, String number, FlowClient.Director director) {
+        outcomes.run(
+                "client " + number,
+                () -> new FlowClient(shops.get(merchant), Objects.requireNonNull(cards), director).run(flow, number));
     }
 
     private void serve(long number) throws InterruptedException {
@@ -173,6 +187,7 @@ public final class ClientLoad {
             }
             case BY_KAFKA -> {
                 Terms terms = shop.normalOrder(number, random);
+                promises.requested(terms.key());
                 requests.publish(terms);
                 requests.publish(terms);
             }

@@ -1,8 +1,10 @@
 package dev.paysaga.stack.chaos.clients;
 
 import dev.paysaga.stack.client.Answer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class Promises {
 
     private final Queue<Promise> given = new ConcurrentLinkedQueue<>();
+    private final Map<String, Instant> requested = new ConcurrentHashMap<>();
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
     private final Queue<Unexpected> unexpected = new ConcurrentLinkedQueue<>();
 
@@ -24,6 +27,15 @@ public final class Promises {
 
     public void add(Promise promise) {
         given.add(promise);
+    }
+
+    void requested(String key) {
+        requested.putIfAbsent(key, Instant.now());
+    }
+
+    /** When each order was first requested, by its {@link Promise.Terms#key key}. */
+    public Map<String, Instant> requested() {
+        return Map.copyOf(requested);
     }
 
     /** Records a request without an answer: the order may exist or not. */

@@ -32,7 +32,7 @@ public final class ShopClient {
     private static final long UNLIMITED = 1_000_000_000L;
 
     private static final String SCARCE = "scarce";
-    private static final String EMPTY = "empty";
+    static final String EMPTY = "empty";
 
     /** The wallet of a blocked payer. */
     public static final String BLOCKED = "blocked";
@@ -46,7 +46,7 @@ public final class ShopClient {
      * The first pause between two requests for the status of an order; each further one is twice as long. Clients and services share the
      * processors, so that frequent requests would slow down the orders.
      */
-    private static final long SHORTEST_POLL = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration SHORTEST_POLL = Duration.ofSeconds(1);
 
     private static final long LONGEST_POLL = TimeUnit.SECONDS.toNanos(10);
 
@@ -167,7 +167,7 @@ public final class ShopClient {
                 .toList();
     }
 
-    private Terms order(String outTradeNo, String payer, String sku, long quantity, long unitPrice) {
+    Terms order(String outTradeNo, String payer, String sku, long quantity, long unitPrice) {
         return new Terms(
                 merchant.id(), outTradeNo, payer, CURRENCY, sku, quantity, Math.multiplyExact(quantity, unitPrice));
     }
@@ -188,6 +188,7 @@ public final class ShopClient {
     }
 
     String place(Terms terms, String body, String key, Map<String, String> headers) {
+        promises.requested(terms.key());
         Answer answer;
         try {
             answer = services.post("order", "/v1/orders", body, merchant.token(), key, headers);
@@ -285,8 +286,12 @@ public final class ShopClient {
 
     /** As {@link #awaitPaid}, but also returns when the condition holds. Returns the last response. */
     Answer await(String orderId, Predicate<Answer> condition) {
+        return await(orderId, condition, SHORTEST_POLL);
+    }
+
+    Answer await(String orderId, Predicate<Answer> condition, Duration firstPause) {
         long deadline = System.nanoTime() + SETTLING.toNanos();
-        for (long pause = SHORTEST_POLL; ; pause = Math.min(2 * pause, LONGEST_POLL)) {
+        for (long pause = firstPause.toNanos(); ; pause = Math.min(2 * pause, LONGEST_POLL)) {
             Answer order = merchant.order(orderId);
             String status = order.text("status");
             if (!order.ok()) {

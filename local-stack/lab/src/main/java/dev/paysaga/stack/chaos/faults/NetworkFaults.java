@@ -19,6 +19,9 @@ public interface NetworkFaults extends AutoCloseable {
     /** Lets packets pass again. */
     void mend(String link);
 
+    /** Discards what a process had sent into a cut connection before it died. A real network has kept none of it. */
+    default void discard(String link) {}
+
     /** The names of the connections that can be delayed. */
     List<String> slowLinks();
 

@@ -88,6 +88,11 @@ public final class Proxies implements NetworkFaults, Wiring {
     }
 
     @Override
+    public void discard(String link) {
+        proxies(link).forEach(TcpProxy::discard);
+    }
+
+    @Override
     public List<String> slowLinks() {
         return links();
     }

@@ -77,6 +77,11 @@ final class TcpProxy implements AutoCloseable {
         set(false);
     }
 
+    /** Resets all connections, so that their buffered data never arrives. */
+    void discard() {
+        sockets.forEach(this::reset);
+    }
+
     private void set(boolean cut) {
         lock.lock();
         try {
@@ -239,6 +244,6 @@ final class TcpProxy implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         mend();
-        sockets.forEach(this::reset);
+        discard();
     }
 }

@@ -46,6 +46,11 @@ public record ChaosResult(
         return evidence.missing().isEmpty() ? Verdict.CLEAN : Verdict.INCONCLUSIVE;
     }
 
+    /** Whether the seed has chosen the faults. */
+    public boolean isRandom() {
+        return evidence.steps().rows().isEmpty();
+    }
+
     public boolean clean() {
         return verdict() == Verdict.CLEAN;
     }
@@ -76,7 +81,8 @@ public record ChaosResult(
     /** The result as Markdown tables, for the documentation. */
     public String markdown() {
         var text = new StringBuilder();
-        text.append(setting).append(", seed ").append(seed).append(": **");
+        text.append(evidence.steps().markdown(wrong()));
+        text.append(setting).append(isRandom() ? ", seed " + seed : "").append(": **");
         text.append(verdict().text()).append("**\n\n");
         text.append("| fault | times | longest recovery | median |\n| --- | ---: | ---: | ---: |\n");
         new TreeMap<>(recoveries).forEach((fault, all) -> {

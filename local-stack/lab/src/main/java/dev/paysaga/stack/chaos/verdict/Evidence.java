@@ -12,7 +12,11 @@ import java.util.Set;
  * @param work each kind must have succeeded at least once
  * @param finalOrderPaid whether one more order was paid after all faults had ended
  */
-public record Evidence(Faults faults, Clients clients, List<Work> work, boolean finalOrderPaid) {
+public record Evidence(Faults faults, Clients clients, List<Work> work, boolean finalOrderPaid, StepTable steps) {
+
+    public Evidence(Faults faults, Clients clients, List<Work> work, boolean finalOrderPaid) {
+        this(faults, clients, work, finalOrderPaid, StepTable.NONE);
+    }
 
     /** Of a run that has done nothing. */
     public static final Evidence NONE =
@@ -80,6 +84,9 @@ public record Evidence(Faults faults, Clients clients, List<Work> work, boolean 
                         + ". Remove that cause, or raise --every so that fewer faults overlap."));
         faults.notRecovered()
                 .forEach(fault -> missing.add("No order was paid for five minutes after " + fault + ". " + LESS_LOAD));
+        steps.missed()
+                .forEach(point -> missing.add("Missed: " + point
+                        + ". Its order did not get there, or timed out. Stop other programs on this machine."));
         if (100 * clients.finished() < LEAST_PERCENT_FINISHED * clients.started()) {
             missing.add("Only %d of %d clients finished, and %d%% must. %s The first one gave up because: %s"
                     .formatted(

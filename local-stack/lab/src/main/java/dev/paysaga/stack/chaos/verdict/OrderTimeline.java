@@ -12,8 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The hientries of an order from all databases, ordered by time: transitions, announced events, transfers, parked events. */
+/** The history of an order from all databases, ordered by time: transitions, announced events, transfers, parked events. */
 public final class OrderTimeline {
 
     private static final Map<String, List<String>> QUERIES = Map.of(
@@ -24,7 +26,7 @@ public final class OrderTimeline {
             "inventory",
             List.of(
                     "select at, 'reservation ' || from_state || ' -> ' || to_state || ', event ' || event_id from reservation_events where reservation_id = ?",
-                    "select restocked_at, 'restocked for ' || refund_no || ': ' || lines from restocks where order_id = ?"),
+                    "select restocked_at, 'restocked for ' || refund_no || ': ' || lines::text from restocks where order_id = ?"),
             "account",
             List.of(
                     "select at, 'payment ' || from_state || ' -> ' || to_state || ', event ' || event_id from payment_events where payment_id = ?",
@@ -38,7 +40,14 @@ public final class OrderTimeline {
             "select parked_at, status || ' ' || coalesce(event_type, '?') || ' from ' || topic || ': ' || reason from parked_events where key = ?::text",
             "select opened_at, 'work order ' || kind || ' ' || status || ': ' || detail from work_orders where aggregate_id = ?");
 
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
     private OrderTimeline() {}
+
+    /** The ids in a text, which can be those of orders. */
+    public static Stream<UUID> ids(String text) {
+        return ID.matcher(text).results().map(id -> UUID.fromString(id.group()));
+    }
 
     /** The entries of all services. */
     public static List<RunLog.Entry> of(Databases databases, UUID orderId) throws SQLException {

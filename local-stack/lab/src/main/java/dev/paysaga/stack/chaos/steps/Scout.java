@@ -1,0 +1,55 @@
+package dev.paysaga.stack.chaos.steps;
+
+import dev.paysaga.stack.chaos.clients.ClientLoad;
+import dev.paysaga.stack.chaos.clients.Flow;
+import dev.paysaga.stack.chaos.clients.Flow.Action;
+import dev.paysaga.stack.chaos.clients.FlowClient;
+import dev.paysaga.stack.processes.Await;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** An undisturbed order. It shows which steps its flow has, and what the other orders must end with. */
+final class Scout implements FlowClient.Director {
+
+    private static final int SECONDS = 120;
+
+    final Flow flow;
+    private final Sessions sessions;
+    private final Map<Action, Integer> actions = new EnumMap<>(Action.class);
+    private final List<String> order = new ArrayList<>();
+
+    Scout(Flow flow, Sessions sessions) {
+        this.flow = flow;
+        this.sessions = sessions;
+    }
+
+    void run(ClientLoad clients) {
+        clients.follow(flow, flow.ordinal(), "scout", this);
+        Await.until(
+                "an undisturbed " + flow.text() + " has ended as " + flow.outcome(),
+                SECONDS,
+                () -> !order.isEmpty()
+                        && Effects.status(sessions, order.getFirst()).equals(flow.outcome()));
+        Trail.awaitRest(sessions, order);
+    }
+
+    @Override
+    public void before(Action action) {
+        actions.put(action, Trail.awaitRest(sessions, order).events().size());
+    }
+
+    @Override
+    public void placed(String orderId) {
+        order.add(orderId);
+    }
+
+    List<Step> steps() {
+        return Step.of(flow, Trail.read(sessions, order), actions);
+    }
+
+    Effects effects() {
+        return Effects.read(sessions, order.getFirst());
+    }
+}
