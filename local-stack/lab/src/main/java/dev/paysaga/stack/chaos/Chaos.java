@@ -363,6 +363,7 @@ public final class Chaos {
     public void abandon() {
         abandoned.set(true);
         if (stepRun instanceof StepRun steps) {
+            out.println("Releasing the held orders ...");
             steps.abandon();
         }
     }
@@ -416,7 +417,7 @@ public final class Chaos {
                 var supervisor = new ProcessSupervisor(system, log, processes, abandoned::get);
                 var servers = new MerchantServers(new Services(system))) {
             var clients = new ClientLoad(seed, tasks, run, services, requests, promises, cards);
-            clients.prepare();
+            clients.prepare(stepRun == null);
             recovery.prepare();
             if (system.reachesLoopback()) {
                 servers.open(clients.merchants());

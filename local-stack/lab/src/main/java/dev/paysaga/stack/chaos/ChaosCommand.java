@@ -9,6 +9,7 @@ import dev.paysaga.stack.chaos.faults.StandbyFaults;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.cli.Terminal;
+import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.stack.processes.StandbyMode;
@@ -229,7 +230,10 @@ public final class ChaosCommand extends PaysagaCommand {
         ComposeSystem system = compose();
         var chaos = new Chaos(system, Terminal.OUT);
         var networks = new ContainerNetworks(system);
-        Thread interruption = onInterruption(chaos, networks::close);
+        Thread interruption = onInterruption(chaos, () -> {
+            networks.close();
+            Databases.SERVICES.forEach(system::launch);
+        });
         try (networks) {
             return run(chaos, networks, named);
         } finally {
@@ -257,12 +261,15 @@ public final class ChaosCommand extends PaysagaCommand {
                 stack.useDemoDeadlines();
             }
             Terminal.OUT.println(pooler ? "Starting behind PgBouncer ..." : "Starting ...");
-            stack.up(Map.of());
+            stack.up(mode == Mode.STEPS ? Map.of(Databases.CONSOLE, 0) : Map.of());
             if (minutes >= LONG_RUN_MINUTES) {
                 Terminal.OUT.println("Archiving classes for faster starts ...");
                 stack.archiveClasses();
             }
-            return run(chaos, proxies, named);
+            ChaosResult result = run(chaos, proxies, named);
+            // Services stop faster while their proxies exist.
+            stack.down();
+            return result;
         } finally {
             direct.down();
             removeHook(interruption);

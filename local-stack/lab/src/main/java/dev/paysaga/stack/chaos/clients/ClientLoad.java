@@ -84,8 +84,11 @@ public final class ClientLoad {
         }
     }
 
-    public void prepare() {
-        Concurrently.run(shops.stream().<Runnable>map(shop -> shop::open).toList());
+    /** @param forAllTasks false if clients only {@link #follow} flows, which need fewer wallets and products */
+    public void prepare(boolean forAllTasks) {
+        Concurrently.run(shops.stream()
+                .<Runnable>map(shop -> () -> shop.open(forAllTasks))
+                .toList());
         if (cards != null) {
             cards.connect(merchants(), seed);
         }

@@ -36,7 +36,7 @@ public final class MerchantServers implements AutoCloseable {
     /** Longer than an attempt may take. */
     private static final Duration TOO_LATE = Duration.ofSeconds(17);
 
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** Merchants ask for webhooks that would come later than this. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

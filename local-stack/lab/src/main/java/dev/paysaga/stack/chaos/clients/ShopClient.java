@@ -65,15 +65,15 @@ public final class ShopClient {
     }
 
     /** Opens accounts and fills shelves. */
-    void open() {
+    void open(boolean all) {
         merchant.openMerchantAccount("shop", CURRENCY);
-        for (int number = 0; number < WALLETS; number++) {
+        for (int number = 0; number < (all ? WALLETS : 1); number++) {
             openWallet("payer-" + number, UNLIMITED);
         }
         openWallet(EMPTY, 1);
         openWallet(BLOCKED, UNLIMITED);
         block(BLOCKED);
-        for (int number = 0; number < PRODUCTS; number++) {
+        for (int number = 0; number < (all ? PRODUCTS : 1); number++) {
             receive("sku-" + number, "first-" + number, UNLIMITED);
         }
         receive(SCARCE, "first-" + SCARCE, 1);

@@ -38,7 +38,8 @@ public record RunPage(
 
     private static final int MOST_SUBJECTS = 40;
     private static final int MOST_OF_SUBJECT = 6;
-    private static final int MOST_LINES = 60;
+    private static final int MOST_LINES = 50;
+    private static final int MOST_FAULTS = 10;
     private static final int LONGEST_TEXT = 300;
 
     /** @param orderId empty if the subject is no order, and so has no timeline */
@@ -101,8 +102,13 @@ public record RunPage(
                 .filter(outage -> outage.to().isAfter(timeline.getFirst().at())
                         && outage.from().isBefore(last))
                 .map(outage -> new RunLog.Entry(outage.from(), "FAULT        " + outage.label()));
-        return Stream.concat(timeline.stream(), faults)
-                .limit(MOST_LINES)
+        Stream<RunLog.Entry> shown = timeline.size() <= MOST_LINES
+                ? timeline.stream()
+                : Stream.concat(
+                        timeline.stream().limit(MOST_LINES),
+                        Stream.of(new RunLog.Entry(
+                                timeline.getLast().at(), "… and " + (timeline.size() - MOST_LINES) + " more entries")));
+        return Stream.concat(shown, faults.limit(MOST_FAULTS))
                 .sorted(Comparator.comparing(RunLog.Entry::at))
                 .toList();
     }

@@ -60,7 +60,6 @@ final class Holds {
                         .isEmpty())
                 .toList();
         for (String service : installed) {
-            openGate(service);
             sessions.execute(service, "drop trigger if exists chaos_delay on outbox; select chaos_steps.forward(null)");
             for (String table : List.of("inbox", "outbox", "card_payments")) {
                 sessions.execute(service, "drop trigger if exists chaos_mark on " + table);

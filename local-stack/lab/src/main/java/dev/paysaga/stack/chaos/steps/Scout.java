@@ -28,10 +28,12 @@ final class Scout implements FlowClient.Director {
     void run(ClientLoad clients) {
         clients.follow(flow, flow.ordinal(), "scout", this);
         Await.until(
-                "an undisturbed " + flow.text() + " has ended as " + flow.outcome(),
+                "an undisturbed " + flow.text() + " has ended as " + flow.outcome() + " with its notification",
                 SECONDS,
                 () -> !order.isEmpty()
-                        && Effects.status(sessions, order.getFirst()).equals(flow.outcome()));
+                        && Effects.status(sessions, order.getFirst()).equals(flow.outcome())
+                        && Trail.read(sessions, order).isHandled()
+                        && effects().notifications().size() == (flow.start() == Action.REFUND ? 2 : 1));
         Trail.awaitRest(sessions, order);
     }
 

@@ -7,7 +7,6 @@ import dev.paysaga.stack.chaos.clients.Flow;
 import dev.paysaga.stack.chaos.faults.NetworkFaults;
 import dev.paysaga.stack.chaos.verdict.StepTable;
 import dev.paysaga.stack.chaos.verdict.StepTable.Point;
-import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.StackFailure;
 import java.io.PrintStream;
@@ -40,6 +39,7 @@ public final class StepRun implements AutoCloseable {
     private final List<Step> steps = new ArrayList<>();
     private final List<Trial> trials = new ArrayList<>();
     private final Set<Trial> timedOut = new HashSet<>();
+    private boolean abandoned;
 
     /** Kills services with the supplier, which returns the time of their death, and returns when they work again. */
     public interface Restart {
@@ -134,12 +134,20 @@ public final class StepRun implements AutoCloseable {
                 sessions,
                 arrived.stream().map(Trial::orderId).filter(id -> !id.isEmpty()).toList());
         holds.mark(arrived);
-        restart.around(kill.victims(), () -> {
-            Instant killed = cutOff ? kill.whileCutOff(arrived) : kill.whileConnected(arrived);
-            planned.forEach(Trial::releaseClient);
+        restart.around(kill.victims(), () -> strike(kill, cutOff, arrived));
+    }
+
+    /** Excludes {@link #abandon}, which must not find a service paused. */
+    private synchronized Instant strike(Kill kill, boolean cutOff, List<Trial> arrived) {
+        if (abandoned) {
+            throw new StackFailure("The run was interrupted.");
+        }
+        try {
+            return cutOff ? kill.whileCutOff(arrived) : kill.whileConnected(arrived);
+        } finally {
+            trials.forEach(Trial::releaseClient);
             holds.releaseAll();
-            return killed;
-        });
+        }
     }
 
     /** Compares each order with the undisturbed one. Call it when no event is in flight, and before {@link #table}. */
@@ -162,7 +170,7 @@ public final class StepRun implements AutoCloseable {
         var found = new ArrayList<>(
                 Trail.read(sessions, List.of(trial.orderId())).differences(event -> broker.has(List.of(event.id()))));
         Effects effects = Effects.read(sessions, trial.orderId());
-        if (found.isEmpty() && effects.timedOut()) {
+        if (found.isEmpty() && (effects.timedOut() || !trial.hasStarted())) {
             timedOut.add(trial);
         } else {
             found.addAll(effects.differences(trial.orderId(), expected));
@@ -185,6 +193,7 @@ public final class StepRun implements AutoCloseable {
     private StepTable.Cell cell(Step step, Point point) {
         List<Trial> ofStep =
                 trials.stream().filter(trial -> trial.step.equals(step)).toList();
+        boolean conclusive = ofStep.stream().filter(timedOut::contains).noneMatch(trial -> trial.sighting.isAt(point));
         return new StepTable.Cell(
                 point,
                 Sighting.exists(
@@ -192,14 +201,14 @@ public final class StepRun implements AutoCloseable {
                         step.kind(),
                         ofStep.stream().map(trial -> trial.sighting).toList()),
                 ofStep.stream()
-                        .filter(trial -> trial.sighting.isAt(point) && !timedOut.contains(trial))
+                        .filter(trial -> trial.sighting.isAt(point) && conclusive)
                         .map(Trial::orderId)
                         .toList());
     }
 
-    /** Releases all orders and removes the triggers. Any thread can call it. */
+    /** Releases all orders and removes the triggers. Another thread waits until the current kill is over. */
     public synchronized void abandon() {
-        Databases.SERVICES.forEach(system::resume);
+        abandoned = true;
         holds.remove();
     }
 

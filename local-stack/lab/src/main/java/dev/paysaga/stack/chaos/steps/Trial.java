@@ -17,6 +17,7 @@ final class Trial implements FlowClient.Director {
     private final Holds holds;
     private final CountDownLatch cue = new CountDownLatch(1);
     private volatile boolean clientWaits;
+    private volatile boolean started;
     private volatile String orderId = "";
 
     /** The id of the event that it waits for, once that is written. */
@@ -33,6 +34,9 @@ final class Trial implements FlowClient.Director {
 
     @Override
     public void before(Action action) throws InterruptedException {
+        if (action == step.flow().start()) {
+            started = true;
+        }
         if (step.cue().equals(new Step.ByClient(action))) {
             clientWaits = true;
             cue.await();
@@ -55,6 +59,11 @@ final class Trial implements FlowClient.Director {
     /** Empty until the client has a response. */
     String orderId() {
         return orderId;
+    }
+
+    /** False if the client has given up before its path, such as that of a refund, began. */
+    boolean hasStarted() {
+        return started;
     }
 
     boolean hasArrived() {
