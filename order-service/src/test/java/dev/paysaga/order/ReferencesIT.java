@@ -369,7 +369,7 @@ class ReferencesIT extends OrderTestBase {
         assertThat(problem(post("/v1/orders/" + record + "/cancel", ""))).isEqualTo("409 order-not-cancelable");
         // As a recovery stores an outcome: without acting on it.
         jdbc.sql(
-                        "update orders set state = ?, reason = 'REPLACED', action_url = null, deadline_at = null where order_id = ?")
+                        "update orders set state = ?, reason = 'REPLACED', stock_released = true, payment_voided = true, action_url = null, deadline_at = null where order_id = ?")
                 .params(OrderStatus.CANCELED.code(), first)
                 .update();
         expire(record);

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -99,7 +98,7 @@ public final class OrderReader implements RetryCheck {
 
     /** The latest order that records a payment of this reference in another way, with any outcome. */
     public Optional<OrderSummary> otherPayment(String merchantId, String reference) {
-        return Stream.ofNullable(search(List.of(reference), List.of()).value())
+        return Optional.ofNullable(search(List.of(reference), List.of()).value()).stream()
                 .flatMap(page -> page.orders().stream())
                 .filter(order -> order.anotherWay()
                         && order.merchantId().equals(merchantId)
