@@ -1351,6 +1351,13 @@ spec:
             name: order-service
             port:
               name: public
+        path: /v1/payer-erasures
+        pathType: Prefix
+      - backend:
+          service:
+            name: order-service
+            port:
+              name: public
         path: /v1/provider-accounts
         pathType: Prefix
       - backend:

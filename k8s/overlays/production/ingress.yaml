@@ -28,6 +28,7 @@ spec:
           - { path: /v1/reservations, pathType: Prefix, backend: *order }
           - { path: /v1/accounts, pathType: Prefix, backend: *order }
           - { path: /v1/payments, pathType: Prefix, backend: *order }
+          - { path: /v1/payer-erasures, pathType: Prefix, backend: *order }
           - { path: /v1/provider-accounts, pathType: Prefix, backend: *order }
           - { path: /v1/provider-callbacks, pathType: Prefix, backend: *order }
           - { path: /v1/notifications, pathType: Prefix, backend: *order }

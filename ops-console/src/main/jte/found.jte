@@ -19,7 +19,7 @@
 @template.part.erasePayer(frame = frame, email = page.text())
 @endif
 @if(!page.exact())
-<p>Find an order of any age by its reference, its number or the end of it, its id, a refund number, a wallet, the payer's e-mail address or a provider's id. Erased addresses are not found.
+<p>Find an order of any age by its whole reference, its number or the end of that number, its id, a refund number, a wallet, the payer's e-mail address or a provider's id. Erased addresses are not found.
 You can also enter the id of an event, work order or parked event.</p>
 @elseif(shown < page.orders().size() && !page.text().contains("@"))
 <p><a href="${frame.root()}/orders?q=${Text.encoded(page.text())}">Continue in the order list</a></p>

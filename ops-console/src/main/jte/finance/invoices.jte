@@ -33,7 +33,7 @@
 @elseif(invoice.state().equals("PAID"))
 <p><span class="state bad">Already paid</span> The payer has paid its order, or is paying it. If this line is a second payment, refund or cancel that order first; during a dispute, wait for the decision. Or send the transfer back, and assign both of its lines to no account.</p>
 @else
-<p>If this line pays it, record that first. Paysaga closes its payment page, releases its stock and refuses further payments for it. This cannot be undone.</p>
+<p>If this line pays it, record that first. Paysaga closes its payment page, releases its stock and refuses further payments for it. This cannot be undone. Correct the stock when you ship.</p>
 <input type="hidden" name="workOrder" value="${order.id().toString()}">
 @if(mayAct)<p><button>Paid in another way</button></p>@endif
 @endif

@@ -17,7 +17,7 @@
 <td class="number" data-label="Amount">@if(order.amount() != null && order.currency() != null)${Amounts.format(order.amount(), order.currency())}@if(order.refunded() != null)<div class="more">${Amounts.format(order.refunded(), order.currency())} refunded</div>@endif@endif</td>
 <td data-label="Placed">@template.part.time(at = order.placedAt())</td>
 <td data-label="Merchant">${order.merchantId()}</td>
-<td data-label="Payer">@if("".equals(order.payerAccountId()))<span class="more">via provider</span>@else${order.payerAccountId()}@endif</td>
+<td data-label="Payer">@if("".equals(order.payerAccountId()))<span class="more">${"PAID_ANOTHER_WAY".equals(order.reason()) ? "outside Paysaga" : "via provider"}</span>@else${order.payerAccountId()}@endif</td>
 <td class="more" data-label="Updated">@template.part.time(at = order.lastAt())</td>
 </tr>
 @endfor

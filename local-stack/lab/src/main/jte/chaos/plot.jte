@@ -9,7 +9,7 @@
 @for(var tick : plot.times())
 <path class="grid" d="M${tick.at()} ${Plot.HEIGHT}v5"/><text class="note" text-anchor="middle" x="${tick.at()}" y="${Plot.HEIGHT + 19}">${tick.text()}</text>
 @endfor
-<text class="note" text-anchor="middle" x="${Plot.WIDTH / 2}" y="${Plot.HEIGHT + 37}">minutes since the first order</text>
+<text class="note" text-anchor="middle" x="${Plot.WIDTH / 2}" y="${Plot.HEIGHT + 37}">minutes into the run; each dot stands where its order was first requested</text>
 <g class="band">
 @for(var band : plot.bands())
 <path d="M${band.from()} ${band.y()}H${band.to()}V${Plot.HEIGHT}H${band.from()}"/>

@@ -26,15 +26,16 @@ No order, event or cent was lost or doubled.
 @elseif(result.verdict() == Verdict.INCONCLUSIVE)
 No check found a difference, but this run proves too little.
 @elseif(!wrong.isEmpty())
-See the <a href="#differences">differences</a>.
+The <a href="#differences">differences</a> name each event, transfer or order that is wrong.
 @endif
 </p>
 <pre>${page.command()}</pre>
 <ul class="totals">
 <li><b>${RunPage.number(page.orders().size())}</b> orders</li>
-<li><b>${RunPage.number(page.outages().size())}</b> faults</li>
+<li><b>${RunPage.number(page.outages().size())}</b> ${result.isRandom() ? "faults" : "kills, each with many orders held"}</li>
 @if(!result.isRandom())
-<li><b>${result.evidence().steps().count(StepTable.Result.PASSED, wrong)}</b> points passed</li>
+!{var steps = result.evidence().steps();}
+<li><b>${steps.count(StepTable.Result.PASSED, wrong)} of ${steps.rows().size() * StepTable.Point.values().length - steps.count(StepTable.Result.ABSENT, wrong)}</b> points passed</li>
 @endif
 <li><b>${page.longestRecovery()}</b> longest recovery</li>
 <li><b class="${result.lost() > 0 ? "FAILED" : ""}">${RunPage.number(result.lost())}</b> lost</li>
@@ -68,7 +69,7 @@ See the <a href="#differences">differences</a>.
 
 @if(!wrong.isEmpty())
 <h2 id="differences">Differences</h2>
-<p class="note">Showing ${findings.stream().mapToInt(finding -> finding.differences().size()).sum()} of ${RunPage.number(wrong.size())}.</p>
+<p class="note">Showing ${findings.stream().mapToInt(finding -> finding.differences().size()).sum()} of ${RunPage.number(wrong.size())}, a few for each of the first orders.</p>
 <table>
 <tr><th>rule</th><th>subject</th><th>detail</th></tr>
 @for(var finding : findings)

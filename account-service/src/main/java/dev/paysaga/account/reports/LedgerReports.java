@@ -41,9 +41,13 @@ final class LedgerReports {
 
     private static final String OF_ACCOUNT = "(debit_account = :key or credit_account = :key)";
 
-    /** The reference and number of the order of an entry {@code t}. */
+    /** The reference and number of the order of an entry {@code t}. The assignment of a line has the reference that is its note. */
     private static final String ORDER_NAMES = """
-            (select reference from payment_references r where r.order_id = t.order_id) as reference,
+            case when t.order_id is not null then (select reference from payment_references r where r.order_id = t.order_id)
+                 when t.work_order_id is not null then (
+                     select (select reference from payment_references
+                             where lookup = upper(regexp_replace(w.note collate "C", '[^A-Za-z0-9]', '', 'g')) collate "default" and reference = w.note limit 1)
+                     from work_orders w where w.id = t.work_order_id) end as reference,
             (select order_no from payments p where p.order_id = t.order_id) as order_no""";
 
     private static final String ENTRIES = """

@@ -3,7 +3,7 @@
  *
  * <p>Uses: accounts, ledger, settlement, shared
  *
- * <p>Reads: accounts, balance_rollups, ledger_rollup, reversed_lines, statement_lines, statement_sources, transfers
+ * <p>Reads: accounts, balance_rollups, ledger_rollup, payment_references, payments, reversed_lines, statement_lines, statement_sources, transfers
  */
 @NullMarked
 package dev.paysaga.account.reports;

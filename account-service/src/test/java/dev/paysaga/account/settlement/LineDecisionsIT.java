@@ -75,4 +75,24 @@ class LineDecisionsIT extends SettlementTestBase {
     private String toShop() {
         return "{'action': 'PAY_OUT', 'account': '" + merchant + "/shop'}";
     }
+
+    @Test
+    void the_journal_names_the_invoice_of_an_assigned_line() {
+        createSources(0);
+        deposited("DEP-1", 1, 9);
+        jdbc.sql("insert into payment_references values (gen_random_uuid(), 'INV-4711')")
+                .update();
+        imported(bank, "", mt940(0, 10, 6000, "10 6000 inv 4711"));
+        matching.run();
+
+        decide(
+                        lines(bank, "SUSPENDED").getFirst(),
+                        "{'action': 'PAY_OUT', 'account': '" + merchant + "/shop', 'note': 'INV-4711'}")
+                .expectStatus()
+                .isOk();
+
+        get(OPS, "/v1/ledger/journal?format=csv&from=2025-01-01")
+                .expectBody(String.class)
+                .value(journal -> assertThat(journal).containsPattern(",PAY_OUT,.*,INV-4711,"));
+    }
 }

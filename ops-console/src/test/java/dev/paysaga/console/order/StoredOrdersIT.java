@@ -103,13 +103,14 @@ class StoredOrdersIT extends LedgerServer {
     void a_payer_is_erased_after_a_confirmation_and_the_address_is_not_recorded() throws Exception {
         StubOrders.add("P-1", PAYER);
         StubOrders.add("P-2", PAYER);
+        LEDGER.posts.clear();
         String question = browser.submit(find(EMAIL).body(), "id=\"erase-payer\"", Map.of())
                 .body();
-        assertThat(StubServices.POSTS).isEmpty();
+        assertThat(LEDGER.posts).isEmpty();
 
-        browser.submit(question, "id=\"erasure\"", Map.of());
+        assertThat(browser.submit(question, "id=\"erasure\"", Map.of()).body()).contains("erased from 2 payments");
 
-        assertThat(StubServices.POSTS).singleElement().asString().contains("payer-erasures", EMAIL);
+        assertThat(LEDGER.posts).singleElement().asString().contains(EMAIL);
         assertThat(browser.get("/actions?csv=true").body())
                 .contains("Erase a payer")
                 .doesNotContain(EMAIL);

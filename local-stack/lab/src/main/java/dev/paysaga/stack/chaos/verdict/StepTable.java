@@ -16,7 +16,7 @@ public record StepTable(List<Row> rows) {
 
     public static final String LEGEND =
             "ok: an order was at this point when its service was killed, and ended correctly."
-                    + " n/a: the step has no such point, because it publishes nothing.";
+                    + " WRONG: it ended wrongly. MISSED: none was there. n/a: the step has no such point, because it publishes nothing.";
 
     public enum Point {
         BEFORE_COMMIT("before commit"),
