@@ -104,7 +104,10 @@ final class ReleasedTopics implements AutoCloseable {
 
     private void sendRecords() throws Exception {
         ReleasedDatabase.Table records = recorded.table("records");
-        Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrapServers());
+        // A new partition can refuse the first request and accept the second, and then never accepts the first
+        // (KAFKA-15591).
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", broker.bootstrapServers(), "max.in.flight.requests.per.connection", 1);
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
             var sends = records.rows().stream()
                     .map(row -> producer.send(toRecord(records, row)))

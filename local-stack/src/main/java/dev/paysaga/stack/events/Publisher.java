@@ -42,6 +42,9 @@ public final class Publisher implements AutoCloseable {
                         bootstrapServers,
                         ProducerConfig.ACKS_CONFIG,
                         "all",
+                        // A new leader can otherwise accept a later request first (KAFKA-15591).
+                        ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
+                        1,
                         ProducerConfig.MAX_BLOCK_MS_CONFIG,
                         15_000,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -81,7 +82,7 @@ public final class KafkaBroker implements AutoCloseable {
         return "127.0.0.1:" + process.port();
     }
 
-    /** Creates topics that do not exist yet. */
+    /** Creates topics that do not exist yet, and waits until their partitions accept records. */
     public void createTopics(Collection<String> topics, int partitions) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
             for (String topic : topics) {
@@ -183,9 +184,21 @@ public final class KafkaBroker implements AutoCloseable {
         return offsets;
     }
 
-    private static void create(Admin admin, NewTopic topic) {
+    /** A partition that refuses a producer's first request and accepts its second never accepts the first (KAFKA-15591). */
+    private void awaitLeaders(NewTopic topic) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", bootstrapServers(), "allow.auto.create.topics", false, "retry.backoff.ms", 10);
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
+            consumer.endOffsets(IntStream.range(0, topic.numPartitions())
+                    .mapToObj(partition -> new TopicPartition(topic.name(), partition))
+                    .toList());
+        }
+    }
+
+    private void create(Admin admin, NewTopic topic) {
         try {
             admin.createTopics(List.of(topic)).all().get();
+            awaitLeaders(topic);
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw new IllegalStateException("topic " + topic.name() + " could not be created", e.getCause());

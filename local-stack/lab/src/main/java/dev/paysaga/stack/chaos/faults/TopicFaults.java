@@ -63,6 +63,8 @@ final class TopicFaults {
         Map<String, Object> writing = Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
                 bootstrapServers,
+                ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
+                1,
                 ProducerConfig.MAX_BLOCK_MS_CONFIG,
                 SECONDS * 1_000);
         var published = new AtomicInteger();
