@@ -574,6 +574,22 @@ class StripeResponsesTest {
                 .containsExactly("payment_method_options[card][capture_method]=manual");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "400, parameter_invalid, NOT_UNDERSTOOD",
+        "400, lock_timeout, UNAVAILABLE",
+        "401, api_key_expired, KEY_REJECTED",
+        "500, unknown, UNAVAILABLE"
+    })
+    void one_unreadable_refund_is_told_from_a_failure_of_the_account(
+            int code, String error, ProviderFailure.Kind kind) {
+        PaymentProvider provider =
+                responding(code, "{\"error\": {\"type\": \"invalid_request_error\", \"code\": \"" + error + "\"}}");
+
+        assertThatThrownBy(() -> provider.paymentOf(Line.Kind.REFUND, "txn_1", "re_1"))
+                .hasFieldOrPropertyWithValue("kind", kind);
+    }
+
     @Test
     void cards_are_off_without_an_api_base() {
         var runner = new ApplicationContextRunner().withUserConfiguration(StripeFactory.class);
