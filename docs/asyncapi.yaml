@@ -2123,6 +2123,14 @@ components:
                 "avro.java.string" : "String"
               },
               "doc" : "As in OrderClosed."
+            }, {
+              "name" : "heldReference",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "With the reason PAID_ANOTHER_WAY, the reference that takes no further payment. Null otherwise.",
+              "default" : null
             } ]
           }
     RefundRequested:

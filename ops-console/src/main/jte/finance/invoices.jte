@@ -11,27 +11,25 @@
 <div class="choices" id="invoices">
 @for(var invoice : line.candidates().invoices())
 !{String address = "/orders/" + invoice.orderId();}
-!{boolean transferred = invoice.state().equals("TRANSFERRED");}
-!{boolean assignable = line.awaitsLine(invoice) || (line.isRecorded(invoice) && !transferred);}
-<form class="card" method="post" action="${frame.root()}${assignable ? here + "/review" : address + "/paid-another-way"}">
+<form class="card" method="post" action="${frame.root()}${invoice.awaitsLine() ? here + "/review" : address + "/paid-another-way"}">
 <h3><a href="${frame.root()}${address}">${invoice.reference()}</a></h3>
 <p><strong>${Amounts.format(invoice.amount(), String.valueOf(order.currency()))}</strong>, ${invoice.account()}</p>
 @if(order.amount() != invoice.amount())<p><span class="state warn">Different amount</span> The line has ${order.money()}.</p>@endif
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
-@if(assignable)
-<p><span class="state good">${line.isRecorded(invoice) ? "Paid in another way" : "Order refunded"}</span> If this line pays the invoice, credit it to the merchant.</p>
+@if(invoice.awaitsLine())
+<p><span class="state good">${invoice.state().equals("HELD") ? "Paid in another way" : "Order refunded"}</span> If this line pays the invoice, credit it to the merchant.</p>
 <input type="hidden" name="action" value="PAY_OUT">
 <input type="hidden" name="account" value="${invoice.account()}">
 <input type="hidden" name="amount" value="${order.money()}">
 <input type="hidden" name="note" value="${invoice.reference()}">
 @if(mayAct)<p><button>Assign ${order.money()} to the merchant…</button></p>@endif
-@elseif(transferred)
+@elseif(invoice.state().equals("TRANSFERRED"))
 <p><span class="state bad">Already transferred</span> Another line with this reference and amount was assigned to the merchant. If this one is a second payment, send it back, and assign both of its lines to no account.</p>
-@elseif(line.isPending(invoice))
-<p hx-get="${frame.root()}${here}" hx-trigger="every 2s" hx-select="#invoices" hx-target="#invoices" hx-swap="outerHTML">Waiting for the provider to close the payment page.</p>
 @elseif(invoice.state().equals("PAID"))
 <p><span class="state bad">Already paid</span> The payer has paid its order, or is paying it. If this line is a second payment, refund or cancel that order first; during a dispute, wait for the decision. Or send the transfer back, and assign both of its lines to no account.</p>
+@elseif(line.isPending(invoice))
+<p hx-get="${frame.root()}${here}" hx-trigger="every 2s" hx-select="#invoices" hx-target="#invoices" hx-swap="outerHTML">Waiting for confirmation that it can take no further payment.</p>
 @else
 <p>If this line pays it, record that first. Paysaga closes its payment page, releases its stock and refuses further payments for it. This cannot be undone. Correct the stock when you ship.</p>
 <input type="hidden" name="workOrder" value="${order.id().toString()}">

@@ -23,6 +23,7 @@ import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.testkit.TestTokens;
+import dev.paysaga.wire.ConfluentWire;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +50,9 @@ class ReferencesIT extends OrderTestBase {
 
     @Autowired
     private OrderRecovery recovery;
+
+    @Autowired
+    private ConfluentWire wire;
 
     @Test
     void a_new_order_starts_once_the_page_of_the_old_one_is_closed_and_its_stock_is_released() throws Exception {
@@ -359,6 +363,8 @@ class ReferencesIT extends OrderTestBase {
         assertThat(order(record).get("reason").asString()).isEqualTo("PAID_ANOTHER_WAY");
         assertThat(order(attempt("T-3")).get("detail").asString()).contains("paid in another way");
         assertThat(paidAnotherWay(first)).isEqualTo(record);
+        assertThat(cancellation(attempt("T-4")).getHeldReference()).isNull();
+        assertThat(cancellation(record).getHeldReference()).isEqualTo("B-1");
         assertThat(openKinds()).isEmpty();
     }
 
@@ -480,5 +486,12 @@ class ReferencesIT extends OrderTestBase {
 
     private JsonNode order(UUID id) throws Exception {
         return json(get("/v1/orders/" + id));
+    }
+
+    private OrderCanceled cancellation(UUID order) {
+        return jdbc.sql("select payload from outbox where aggregate_id = ? and event_type = 'OrderCanceled'")
+                .param(order.toString())
+                .query((row, number) -> (OrderCanceled) wire.decode(row.getBytes(1)))
+                .single();
     }
 }

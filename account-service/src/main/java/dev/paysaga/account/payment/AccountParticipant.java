@@ -110,6 +110,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
             return record(event, proposed, locked);
         }
         locked.record(event.id(), cause(event), payment, decision);
+        locked.noteHeldReference(event.body());
         Payment after = decision.payment();
         if (after.card() != null && CardWait.of(after).inquiresAfter(event.body())) {
             locked.makeDue(after);

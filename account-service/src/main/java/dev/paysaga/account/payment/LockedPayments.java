@@ -12,6 +12,7 @@ import dev.paysaga.account.payment.domain.Terms;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AdjustmentDecision;
 import dev.paysaga.account.suspense.domain.Adjustments;
+import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.PostToSuspense;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.saga.Names;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,7 @@ public final class LockedPayments {
     private final Map<String, Optional<UUID>> providerAccounts = new HashMap<>();
     private final List<Payment> due = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
+    private final List<OrderCanceled> referenceHolds = new ArrayList<>();
     private Set<UUID> inquired = Set.of();
 
     /**
@@ -159,6 +162,13 @@ public final class LockedPayments {
         due.add(payment);
     }
 
+    /** Stores the reference that a received event reports as paid in another way, if any. */
+    public void noteHeldReference(SpecificRecord received) {
+        if (received instanceof OrderCanceled canceled && canceled.getHeldReference() != null) {
+            referenceHolds.add(canceled);
+        }
+    }
+
     /** Applies the decision about a payment. */
     public void record(UUID eventId, Cause cause, Payment before, Decision decision) {
         Payment after = decision.payment();
@@ -215,6 +225,10 @@ public final class LockedPayments {
                 .filter(payment -> payment.card() != null
                         && payment.version() != loaded(payment.orderId()).version())
                 .toList();
+    }
+
+    List<OrderCanceled> referenceHolds() {
+        return referenceHolds;
     }
 
     List<Payment> due() {

@@ -3,7 +3,7 @@
  *
  * <p>Uses: ledger, provider, shared, suspense
  *
- * <p>Owns: card_defaults, card_payments, open_reviews, payment_events, payment_payers, payment_references, payment_refunds, payments,
+ * <p>Owns: card_defaults, card_payments, held_references, open_reviews, payment_events, payment_payers, payment_references, payment_refunds, payments,
  * provider_calls, provider_references
  *
  * <p>Reads: provider_accounts, transfers

@@ -153,6 +153,7 @@ public final class AccountRecovery implements DecisionRecovery {
         boolean byCard = decision.payment().card() != null;
         locked.record(byCard ? step.event().id() : step.event().cause(), cause(step), payment, decision);
         locked.makeDue(decision.payment());
+        decisions.received().forEach(locked::noteHeldReference);
         if (published instanceof PaymentActionRequired page) {
             reportIfLost(UUID.fromString(page.getProviderAccountId()), page.getMerchantId());
         }

@@ -2,10 +2,8 @@ package dev.paysaga.account.settlement;
 
 import static dev.paysaga.account.ledger.SqlConstants.text;
 
-import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.domain.AssignedLine;
 import dev.paysaga.account.settlement.domain.Assignment;
-import dev.paysaga.account.settlement.domain.InvoiceState;
 import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.account.settlement.domain.Unconfirmed;
@@ -52,14 +50,6 @@ final class AssignmentStore implements SuspendedLines {
             )
             select * from found where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = found.id)
             """.formatted(text(Status.SUSPENDED), text(Status.RESOLVED), text(Line.Kind.CHARGE));
-
-    private static final String ASSIGNED = """
-            select l.line_id, concat_ws(' | ', d.reference, d.text) as text
-            from statement_lines l join line_details d using (line_id)
-            where l.status = %s and (l.assigned_to = :account or l.assigned_to is null)
-              and (select :account = case when :gain > 0 then t.credit_account else t.debit_account end from transfers t
-                   where t.work_order_id = l.work_order_id and t.kind <> %s)
-            """.formatted(text(Status.RESOLVED), text(Transfer.Kind.ADJUSTMENT));
 
     private final JdbcClient jdbc;
     private final CandidateStore candidates;
@@ -138,13 +128,11 @@ final class AssignmentStore implements SuspendedLines {
                         row.getString(5)))
                 .list());
         candidates.invoices(assignment).stream()
-                .filter(invoice ->
-                        invoice.account().equals(account) && invoice.state().takesMoney())
-                .forEach(invoice -> found.add(new Unconfirmed(
-                        invoice.orderId(),
-                        invoice.state() == InvoiceState.PAID ? State.PAID_INVOICE : State.PAYABLE_INVOICE,
-                        invoice.reference(),
-                        invoice.amount())));
+                .filter(invoice -> invoice.account().equals(account))
+                .forEach(invoice -> invoice.state()
+                        .risk()
+                        .ifPresent(risk -> found.add(
+                                new Unconfirmed(invoice.orderId(), risk, invoice.reference(), invoice.amount()))));
         return found;
     }
 
@@ -165,14 +153,7 @@ final class AssignmentStore implements SuspendedLines {
 
     @Override
     public boolean wasAssigned(String account, String number, long gain) {
-        return jdbc
-                .sql(ASSIGNED)
-                .param("account", account)
-                .param("gain", gain)
-                .query(new SimplePropertyRowMapper<>(AssignedLine.class))
-                .list()
-                .stream()
-                .anyMatch(line -> line.names(number));
+        return candidates.assigned(account, gain, false).anyMatch(line -> line.names(number));
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.paysaga.account.settlement.CandidateStore.Invoice;
 import dev.paysaga.account.settlement.CandidateStore.OpenDebt;
 import dev.paysaga.account.settlement.LineStore.LineView;
 import dev.paysaga.account.settlement.domain.Assignment;
-import dev.paysaga.account.settlement.domain.InvoiceState;
 import dev.paysaga.account.settlement.domain.StatementLine;
 import dev.paysaga.account.shared.Scopes;
 import dev.paysaga.saga.Names;
@@ -105,15 +104,8 @@ class LineApi {
                 candidates.invoices(line).stream()
                         .filter(invoice -> !others.contains(invoice.orderId()) && chosen.test(invoice.account()))
                         .limit(MAX_CANDIDATES)
-                        .map(this::withEarlierLine)
                         .toList(),
                 ruledOut);
-    }
-
-    private Invoice withEarlierLine(Invoice of) {
-        return !of.state().takesMoney() && assignments.wasAssigned(of.account(), of.reference(), of.amount())
-                ? new Invoice(of.orderId(), of.reference(), of.amount(), of.account(), InvoiceState.TRANSFERRED)
-                : of;
     }
 
     @PostMapping("/other-money")

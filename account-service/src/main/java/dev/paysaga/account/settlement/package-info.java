@@ -7,7 +7,7 @@
  * <p>Owns: expected_transfers, line_details, line_inquiries, manual_matches, other_money, payment_parts, reversed_lines, source_progress, stated_balances,
  * statement_imports, statement_lines, statement_sources
  *
- * <p>Reads: accounts, balance_rollups, card_payments, deposits, ledger_rollup, payment_references, payments, provider_references,
+ * <p>Reads: accounts, balance_rollups, card_payments, deposits, held_references, ledger_rollup, payment_references, payments, provider_references,
  * transfers, withdrawals
  *
  * <p>Writes: provider_accounts

@@ -104,6 +104,17 @@ class AccountRecoveryIT extends AccountTestBase {
     }
 
     @Test
+    void a_reference_that_was_paid_in_another_way_stays_held() {
+        restore(lose(() -> receive(new OrderCanceled(newOrder(), merchant, "PAID_ANOTHER_WAY", "INV-1"))));
+
+        assertThat(jdbc.sql("select reference from held_references where merchant_id = ?")
+                        .param(merchant)
+                        .query(String.class)
+                        .list())
+                .containsExactly("INV-1");
+    }
+
+    @Test
     void lost_accounts_are_created_again() {
         UUID paid = newOrder();
         restore(lose(() -> {

@@ -163,9 +163,8 @@ public record WorkOrderText(
                     WEBHOOK_PROPOSED -> general(kind, "Check the details below, then approve or reject it.", null);
             case LINE_SUSPENDED ->
                 new WorkOrderText(
-                        "A bank or provider statement has " + amount
-                                + " that no recorded payment explains. It is set aside until you decide.",
-                        "If it is a transfer or an invoice that is suggested below, continue there. Otherwise find out whose money it is, and choose “Assign the money”.",
+                        "A bank or provider statement has " + amount + " that no recorded payment explains.",
+                        "The money is set aside until you decide. If it is a transfer or an invoice that is suggested below, continue there. Otherwise find out whose money it is, and choose “Assign the money”.",
                         null,
                         true);
             case SETTLED_ELSEWHERE ->

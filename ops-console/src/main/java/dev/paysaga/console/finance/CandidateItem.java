@@ -32,8 +32,14 @@ public record CandidateItem(
     /** Money that staff may have paid without recording it. */
     public record Debt(UUID workOrderId, @Nullable String orderName, long amount, String account) {}
 
-    /** @param state of its latest attempt: PAYABLE, PAID or UNPAID */
-    public record Invoice(UUID orderId, String reference, long amount, String account, String state) {}
+    /** @param state of its latest attempt: PAYABLE, PAID, REFUNDED, UNPAID, HELD or TRANSFERRED */
+    public record Invoice(UUID orderId, String reference, long amount, String account, String state) {
+
+        /** Whether it has no money, and can take no other payment. */
+        public boolean awaitsLine() {
+            return state.equals("HELD") || state.equals("REFUNDED");
+        }
+    }
 
     public record OtherMoney(String actor, String note) {}
 

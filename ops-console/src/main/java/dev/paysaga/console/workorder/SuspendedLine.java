@@ -24,20 +24,10 @@ public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<U
 
     static final SuspendedLine NONE = new SuspendedLine(false, CandidateItem.Page.NONE, Map.of());
 
-    public boolean isRecorded(CandidateItem.Invoice invoice) {
-        return otherPayments.get(invoice.orderId()) instanceof OrderSummary record
-                && SeenOrder.PAID_ANOTHER_WAY.equals(record.reason());
-    }
-
-    /** Whether the invoice has no money, and can take no other payment. */
-    public boolean awaitsLine(CandidateItem.Invoice invoice) {
-        return invoice.state().equals("REFUNDED")
-                || (isRecorded(invoice) && invoice.state().equals("UNPAID"));
-    }
-
-    /** Whether the invoice's page is being closed. */
+    /** Whether its payment in another way is recorded, but its page is still being closed or account-service has yet to hear of it. */
     public boolean isPending(CandidateItem.Invoice invoice) {
-        return otherPayments.get(invoice.orderId()) instanceof OrderSummary record && record.reason() == null;
+        return otherPayments.get(invoice.orderId()) instanceof OrderSummary record
+                && (record.reason() == null || SeenOrder.PAID_ANOTHER_WAY.equals(record.reason()));
     }
 
     /** What staff must rule out before they assign the line to this account. */
@@ -50,7 +40,7 @@ public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<U
                 .filter(debt -> debt.account().equals(account))
                 .forEach(debt -> ids.add(debt.workOrderId()));
         candidates.invoices().stream()
-                .filter(invoice -> invoice.account().equals(account) && !awaitsLine(invoice))
+                .filter(invoice -> invoice.account().equals(account) && !invoice.awaitsLine())
                 .forEach(invoice -> ids.add(invoice.orderId()));
         return ids;
     }

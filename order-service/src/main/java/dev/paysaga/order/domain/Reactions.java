@@ -381,7 +381,11 @@ public final class Reactions {
     }
 
     private static OrderCanceled canceled(Order now) {
-        return new OrderCanceled(now.orderId(), now.merchantId(), requireNonNull(now.reason()));
+        return new OrderCanceled(
+                now.orderId(),
+                now.merchantId(),
+                requireNonNull(now.reason()),
+                OtherPayments.holdsReference(now) ? now.terms().reference() : null);
     }
 
     static Decision paid(Order now) {

@@ -75,7 +75,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
             case AT_PROVIDER -> wholeOutside && equal && mayBePayPals();
             // PayPal converts and pays out sums, so its lines need no equal amount.
             case BYPASSED_CHARGE -> wholeOutside && (equal || mayBePayPals());
-            case PAYABLE_INVOICE, PAID_INVOICE -> named && equal;
+            case PAYABLE_INVOICE, PAID_INVOICE, TRANSFERRED_INVOICE -> named && equal;
         };
     }
 
@@ -91,7 +91,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
     private String explain(Unconfirmed other) {
         String belongs =
                 "the line seems to belong to transfer " + other.id() + ", which is already posted there in full.";
-        String invoice = "the line names " + other.number() + " and has its amount, but order " + other.id();
+        String invoice = "the line names " + other.number() + " and has its amount, but ";
         return switch (other.state()) {
             case UNMATCHED ->
                 (other.amount() == amount
@@ -117,10 +117,14 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
                         + ", are already posted there. If this is their money, assign it again and leave the account empty."
                         + " Otherwise record it as a deposit or withdrawal, and match the two.";
             case PAYABLE_INVOICE ->
-                invoice + " can still be paid. Record it as paid in another way, which closes its page."
+                invoice + "an order can still pay that reference. Record order " + other.id()
+                        + " as paid in another way, and try again once that is confirmed." + OR_OTHER_MONEY;
+            case TRANSFERRED_INVOICE ->
+                invoice
+                        + "an earlier line has paid it. Return the transfer, and assign both of its lines to no account."
                         + OR_OTHER_MONEY;
             case PAID_INVOICE ->
-                invoice
+                invoice + "order " + other.id()
                         + " is already paid. Refund that order first, or return the transfer and assign both of its lines to no account."
                         + OR_OTHER_MONEY;
         };

@@ -31,10 +31,12 @@ public record Unconfirmed(UUID id, State state, @Nullable String number, long am
         BYPASSED_CHARGE,
         /** The same for a refund or a dispute. */
         BYPASSED,
-        /** An invoice whose payment page is open. */
+        /** An invoice whose payment page is open, or that a new order can pay. */
         PAYABLE_INVOICE,
         /** An invoice whose order has the payer's money, or is getting it. */
-        PAID_INVOICE
+        PAID_INVOICE,
+        /** An invoice that an earlier line has paid. */
+        TRANSFERRED_INVOICE
     }
 
     public Unconfirmed(UUID id, State state, @Nullable String number, long amount) {

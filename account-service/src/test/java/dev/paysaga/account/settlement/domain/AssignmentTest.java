@@ -51,6 +51,7 @@ class AssignmentTest {
             inv 4711   |  100 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 | paid in another way
             INV-4711   |   40 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 |
             INV-4711   |  100 | WHOLE     | BANK           | PAID_INVOICE    | INV-4711 | already paid
+            INV-4711   |  100 | WHOLE     | BANK           | TRANSFERRED_INVOICE | INV-4711 | an earlier line
             """)
     void a_line_that_may_be_counted_already_is_refused_until_it_is_declared_other_money(
             String text,
@@ -108,5 +109,22 @@ class AssignmentTest {
             InvoiceState state) {
         assertThat(InvoiceState.of(status, new InvoiceState.Money(60, refunded, chargedBack), disputed, canceled))
                 .isEqualTo(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # order,  held,  transferred, risk
+            PAYABLE,  true,  false,       PAYABLE_INVOICE
+            PAID,     true,  true,        PAID_INVOICE
+            UNPAID,   false, false,       PAYABLE_INVOICE
+            UNPAID,   true,  false,
+            UNPAID,   true,  true,        TRANSFERRED_INVOICE
+            REFUNDED, false, false,
+            REFUNDED, false, true,        TRANSFERRED_INVOICE
+            """)
+    void a_line_can_pay_only_an_invoice_that_has_no_money_and_can_take_none(
+            InvoiceState ofOrder, boolean held, boolean transferred, Unconfirmed.@Nullable State risk) {
+        assertThat(ofOrder.withOtherPayments(held, () -> transferred).risk().orElse(null))
+                .isEqualTo(risk);
     }
 }
