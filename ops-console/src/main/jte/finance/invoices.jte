@@ -15,6 +15,7 @@
 <h3><a href="${frame.root()}${address}">${invoice.reference()}</a></h3>
 <p><strong>${Amounts.format(invoice.amount(), String.valueOf(order.currency()))}</strong>, ${invoice.account()}</p>
 @if(order.amount() != invoice.amount())<p><span class="state warn">Different amount</span> The line has ${order.money()}.</p>@endif
+@if(invoice.transferred() > 0)<p>Earlier lines with this reference paid ${Amounts.format(invoice.transferred(), String.valueOf(order.currency()))}.</p>@endif
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
 @if(invoice.awaitsLine())
@@ -25,9 +26,9 @@
 <input type="hidden" name="note" value="${invoice.reference()}">
 @if(mayAct)<p><button>Assign ${order.money()} to the merchant…</button></p>@endif
 @elseif(invoice.state().equals("TRANSFERRED"))
-<p><span class="state bad">Already transferred</span> Another line with this reference and amount was assigned to the merchant. If this one is a second payment, send it back, and assign both of its lines to no account.</p>
+<p><span class="state bad">Already transferred</span> This line would overpay the invoice. If it is a second payment, send it back, and assign this line and that of the return to no account.</p>
 @elseif(invoice.state().equals("PAID"))
-<p><span class="state bad">Already paid</span> The payer has paid its order, or is paying it. If this line is a second payment, refund or cancel that order first; during a dispute, wait for the decision. Or send the transfer back, and assign both of its lines to no account.</p>
+<p><span class="state bad">Already paid</span> The payer has paid its order, or is paying it. If this line is a second payment, refund or cancel that order first; during a dispute, wait for the decision. Or send the transfer back, and assign this line and that of the return to no account.</p>
 @elseif(line.isPending(invoice))
 <p hx-get="${frame.root()}${here}" hx-trigger="every 2s" hx-select="#invoices" hx-target="#invoices" hx-swap="outerHTML">Waiting for confirmation that it can take no further payment.</p>
 @else

@@ -155,7 +155,9 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
                         locked.adjustedBy(workOrder.id()),
                         locked.postings().adjustable(command.getAccount()));
                 return Adjustments.unlessPaidTwice(
-                        decided, workOrder, account -> lines.objection(workOrder.orderId(), account));
+                        decided,
+                        workOrder,
+                        account -> lines.objection(workOrder.orderId(), account, locked.linesAssignedTo(account)));
             }
         }
         return null;

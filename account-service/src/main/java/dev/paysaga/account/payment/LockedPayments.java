@@ -58,6 +58,7 @@ public final class LockedPayments {
     private final List<Payment> due = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
     private final List<OrderCanceled> referenceHolds = new ArrayList<>();
+    private final List<AdjustmentDecision> adjustments = new ArrayList<>();
     private Set<UUID> inquired = Set.of();
 
     /**
@@ -135,6 +136,16 @@ public final class LockedPayments {
         return postings.adjustable(adjusted.get(workOrder));
     }
 
+    /** The work orders of the statement lines that this batch has assigned to an account. */
+    List<AccountWorkOrder> linesAssignedTo(String account) {
+        return adjustments.stream()
+                .filter(decision -> decision.adjusted() instanceof AdjustableAccount payee
+                        && payee.key().equals(account))
+                .flatMap(decision -> decision.workOrders().stream())
+                .filter(workOrder -> workOrder.kind() == AccountWorkOrder.Kind.LINE_SUSPENDED && !workOrder.isOpen())
+                .toList();
+    }
+
     public Postings postings() {
         return postings;
     }
@@ -196,6 +207,7 @@ public final class LockedPayments {
 
     /** Applies the decision about a difference. */
     public void record(Cause cause, AdjustmentDecision decision) {
+        adjustments.add(decision);
         record(decision.transfers(), cause);
         record(decision.workOrders());
     }

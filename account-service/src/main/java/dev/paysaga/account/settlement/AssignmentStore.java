@@ -2,6 +2,7 @@ package dev.paysaga.account.settlement;
 
 import static dev.paysaga.account.ledger.SqlConstants.text;
 
+import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.domain.AssignedLine;
 import dev.paysaga.account.settlement.domain.Assignment;
 import dev.paysaga.account.settlement.domain.Source;
@@ -9,6 +10,7 @@ import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.account.settlement.domain.Unconfirmed;
 import dev.paysaga.account.settlement.domain.Unconfirmed.State;
 import dev.paysaga.account.suspense.SuspendedLines;
+import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.statements.Line;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -51,13 +53,23 @@ final class AssignmentStore implements SuspendedLines {
             select * from found where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = found.id)
             """.formatted(text(Status.SUSPENDED), text(Status.RESOLVED), text(Line.Kind.CHARGE));
 
+    private static final String ASSIGNED = """
+            select l.line_id, concat_ws(' | ', d.reference, d.text) as text
+            from statement_lines l join line_details d using (line_id)
+            where l.status = %s and (l.assigned_to = :account or l.assigned_to is null)
+              and (select :account = case when :gain > 0 then t.credit_account else t.debit_account end from transfers t
+                   where t.work_order_id = l.work_order_id and t.kind <> %s)
+            """.formatted(text(Status.RESOLVED), text(Transfer.Kind.ADJUSTMENT));
+
     private final JdbcClient jdbc;
     private final CandidateStore candidates;
+    private final InvoiceStore invoices;
     private final InquiryStore inquiries;
 
-    AssignmentStore(JdbcClient jdbc, CandidateStore candidates, InquiryStore inquiries) {
+    AssignmentStore(JdbcClient jdbc, CandidateStore candidates, InvoiceStore invoices, InquiryStore inquiries) {
         this.jdbc = jdbc;
         this.candidates = candidates;
+        this.invoices = invoices;
         this.inquiries = inquiries;
     }
 
@@ -93,16 +105,16 @@ final class AssignmentStore implements SuspendedLines {
     }
 
     @Override
-    public Optional<String> objection(UUID lineId, String account) {
+    public Optional<String> objection(UUID lineId, String account, List<AccountWorkOrder> unsaved) {
         return of(lineId)
                 .flatMap(assignment -> assignment.objection(new Assignment.Facts(
-                        unconfirmed(assignment, account),
+                        unconfirmed(assignment, account, unsaved),
                         otherMoney(lineId).stream().map(OtherMoney::id).collect(Collectors.toSet()),
                         inquiries.isProviderBehind(lineId, account))));
     }
 
     /** In the order of a transfer's life, so that one that moves on between two queries is not missed. */
-    private List<Unconfirmed> unconfirmed(Assignment assignment, String account) {
+    private List<Unconfirmed> unconfirmed(Assignment assignment, String account, List<AccountWorkOrder> unsaved) {
         var found = new ArrayList<Unconfirmed>();
         candidates.debts(assignment).stream()
                 .filter(debt -> debt.account().equals(account))
@@ -127,12 +139,8 @@ final class AssignmentStore implements SuspendedLines {
                         row.getLong(4),
                         row.getString(5)))
                 .list());
-        candidates.invoices(assignment).stream()
-                .filter(invoice -> invoice.account().equals(account))
-                .forEach(invoice -> invoice.state()
-                        .risk()
-                        .ifPresent(risk -> found.add(
-                                new Unconfirmed(invoice.orderId(), risk, invoice.reference(), invoice.amount()))));
+        invoices.named(assignment, account::equals, unsaved)
+                .forEach(invoice -> invoice.risk().ifPresent(found::add));
         return found;
     }
 
@@ -153,7 +161,14 @@ final class AssignmentStore implements SuspendedLines {
 
     @Override
     public boolean wasAssigned(String account, String number, long gain) {
-        return candidates.assigned(account, gain, false).anyMatch(line -> line.names(number));
+        return jdbc
+                .sql(ASSIGNED)
+                .param("account", account)
+                .param("gain", gain)
+                .query(new SimplePropertyRowMapper<>(AssignedLine.class))
+                .list()
+                .stream()
+                .anyMatch(line -> line.names(number));
     }
 
     @Override

@@ -4,33 +4,19 @@ import static dev.paysaga.account.ledger.SqlConstants.text;
 
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
-import dev.paysaga.account.payment.domain.Card;
-import dev.paysaga.account.payment.domain.Payment;
-import dev.paysaga.account.settlement.domain.AssignedLine;
 import dev.paysaga.account.settlement.domain.Assignment;
-import dev.paysaga.account.settlement.domain.InvoiceState;
-import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.saga.Coded;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds what a line can be: open transfers, debts that staff may have paid, and invoices. It decides nothing. */
+/** Finds what a line can be: open transfers, and debts that staff may have paid. It decides nothing. */
 @Component
 final class CandidateStore {
-
-    /** A reference that several merchants use counts once for each. */
-    private static final int MOST_INVOICES = 100;
 
     /** Starts a query with the line {@code l} and its source. */
     static final String LINE = """
@@ -95,30 +81,6 @@ final class CandidateStore {
                             text(WorkOrderKind.REFUND_SUSPENDED),
                             text(WorkOrderKind.CAPTURE_SUSPENDED));
 
-    /** The latest attempt of each reference. Only that one can be payable or paid. */
-    private static final String INVOICES = LINE
-            + """
-            select distinct on (r.reference, p.merchant_id) r.order_id, r.reference, p.amount, p.merchant_account as account, p.state,
-                   p.refunded_amount, (select coalesce(sum(case kind when %s then amount when %s then -amount end), 0)
-                                       from transfers t where t.order_id = p.order_id) as charged_back,
-                   (select card -> 'snapshot' -> 'disputes' @> '[{"open": true}]' from card_payments c where c.order_id = p.order_id) as disputed,
-                   (select jsonb_exists(card -> 'facts', %s) from card_payments c where c.order_id = p.order_id) as canceled,
-                   (select true from held_references h where h.merchant_id = p.merchant_id and h.reference = r.reference) as held
-            from l, payment_references r cross join lateral (select * from payments where order_id = r.order_id limit 1) p
-            where r.lookup = any(:lookups) and p.currency = l.currency and p.merchant_account is not null
-              and l.provider_account_id is null and coalesce(l.merchant_id = p.merchant_id, true)
-            order by r.reference, p.merchant_id, r.order_id desc
-            """.formatted(
-                    text(Transfer.Kind.CHARGEBACK), text(Transfer.Kind.CHARGEBACK_REVERSAL), text(Card.Fact.CANCELED));
-
-    private static final String ASSIGNED = """
-            select l.line_id, concat_ws(' | ', d.reference, d.text) as text
-            from statement_lines l join line_details d using (line_id)
-            where l.status = %s and (l.assigned_to = :account or l.assigned_to is null) and (not :exactly or l.gross = :gain)
-              and (select :account = case when :gain > 0 then t.credit_account else t.debit_account end from transfers t
-                   where t.work_order_id = l.work_order_id and t.kind <> %s)
-            """.formatted(text(Status.RESOLVED), text(Transfer.Kind.ADJUSTMENT));
-
     private final JdbcClient jdbc;
 
     CandidateStore(JdbcClient jdbc) {
@@ -142,9 +104,6 @@ final class CandidateStore {
     /** @param amount of the line that would pay it */
     record OpenDebt(UUID workOrderId, @Nullable String orderName, long amount, String account) {}
 
-    /** @param account the merchant's */
-    record Invoice(UUID orderId, String reference, long amount, String account, InvoiceState state) {}
-
     /** Nearest to the line's date first. */
     List<Candidate> open(Assignment of) {
         return candidates(sql(OPEN, of).param("amount", of.amount()));
@@ -167,46 +126,6 @@ final class CandidateStore {
                         .query(new SimplePropertyRowMapper<>(OpenDebt.class))
                         .list()
                 : List.of();
-    }
-
-    /** The invoices that a credit names, those of its amount first. */
-    List<Invoice> invoices(Assignment of) {
-        return of.amount() <= 0
-                ? List.of()
-                : sql(INVOICES, of)
-                        .param("lookups", of.line().lookups().toArray(String[]::new))
-                        .query((row, number) -> invoice(row))
-                        .list()
-                        .stream()
-                        .filter(invoice -> of.line().names(invoice.reference()))
-                        .sorted(Comparator.comparing(invoice -> invoice.amount() != of.amount()))
-                        .limit(MOST_INVOICES)
-                        .toList();
-    }
-
-    private Invoice invoice(ResultSet row) throws SQLException {
-        String reference = row.getString("reference");
-        String account = row.getString("account");
-        long amount = row.getLong("amount");
-        InvoiceState state = InvoiceState.of(
-                        Coded.of(Payment.Status.class, row.getInt("state")),
-                        new InvoiceState.Money(amount, row.getLong("refunded_amount"), row.getLong("charged_back")),
-                        row.getBoolean("disputed"),
-                        row.getBoolean("canceled"))
-                .withOtherPayments(
-                        row.getBoolean("held"),
-                        () -> assigned(account, amount, true).anyMatch(line -> line.names(reference)));
-        return new Invoice(row.getObject("order_id", UUID.class), reference, amount, account, state);
-    }
-
-    /** The lines that operators have assigned to an account: of this gain's sign, or exactly of this gain. */
-    Stream<AssignedLine> assigned(String account, long gain, boolean exactly) {
-        return jdbc
-                .sql(ASSIGNED)
-                .params(Map.of("account", account, "gain", gain, "exactly", exactly))
-                .query(new SimplePropertyRowMapper<>(AssignedLine.class))
-                .list()
-                .stream();
     }
 
     private JdbcClient.StatementSpec sql(String sql, Assignment of) {

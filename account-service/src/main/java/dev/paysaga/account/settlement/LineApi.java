@@ -2,10 +2,10 @@ package dev.paysaga.account.settlement;
 
 import dev.paysaga.account.settlement.AssignmentStore.OtherMoney;
 import dev.paysaga.account.settlement.CandidateStore.Candidate;
-import dev.paysaga.account.settlement.CandidateStore.Invoice;
 import dev.paysaga.account.settlement.CandidateStore.OpenDebt;
 import dev.paysaga.account.settlement.LineStore.LineView;
 import dev.paysaga.account.settlement.domain.Assignment;
+import dev.paysaga.account.settlement.domain.Invoice;
 import dev.paysaga.account.settlement.domain.StatementLine;
 import dev.paysaga.account.shared.Scopes;
 import dev.paysaga.saga.Names;
@@ -41,6 +41,7 @@ class LineApi {
     private static final int MAX_CANDIDATES = 20;
 
     private final CandidateStore candidates;
+    private final InvoiceStore invoices;
     private final AssignmentStore assignments;
     private final LineMatching matching;
     private final LineStore lines;
@@ -48,11 +49,13 @@ class LineApi {
 
     LineApi(
             CandidateStore candidates,
+            InvoiceStore invoices,
             AssignmentStore assignments,
             LineMatching matching,
             LineStore lines,
             OpsProperties ops) {
         this.candidates = candidates;
+        this.invoices = invoices;
         this.assignments = assignments;
         this.matching = matching;
         this.lines = lines;
@@ -101,8 +104,8 @@ class LineApi {
                         .filter(debt -> !others.contains(debt.workOrderId()) && chosen.test(debt.account()))
                         .limit(MAX_CANDIDATES)
                         .toList(),
-                candidates.invoices(line).stream()
-                        .filter(invoice -> !others.contains(invoice.orderId()) && chosen.test(invoice.account()))
+                invoices.named(line, chosen, List.of()).stream()
+                        .filter(invoice -> !others.contains(invoice.orderId()))
                         .limit(MAX_CANDIDATES)
                         .toList(),
                 ruledOut);

@@ -1,13 +1,19 @@
 package dev.paysaga.account.suspense;
 
+import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The statement lines behind work orders of kind LINE_SUSPENDED. Settlement implements it; calls join the caller's transaction. */
 public interface SuspendedLines {
 
-    /** Why moving the line's money to or from the account could post it twice; empty if it cannot. */
-    Optional<String> objection(UUID lineId, String account);
+    /**
+     * Why moving the line's money to or from the account could post it twice; empty if it cannot.
+     *
+     * @param unsaved the work orders of the lines that the same batch has assigned to that account
+     */
+    Optional<String> objection(UUID lineId, String account, List<AccountWorkOrder> unsaved);
 
     /** Records that an operator has paid the line out of suspense. */
     void resolve(UUID lineId);

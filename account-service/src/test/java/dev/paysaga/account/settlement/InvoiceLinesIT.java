@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.PageClosureRequested;
+import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.sandbox.TestCard;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Bank lines that name an invoice of 10.00, assigned over the API. */
+/** Bank lines that name an invoice of 10.00, assigned over HTTP or by commands. */
 class InvoiceLinesIT extends SettlementTestBase {
 
     @Test
@@ -30,23 +31,45 @@ class InvoiceLinesIT extends SettlementTestBase {
     }
 
     @Test
-    void a_second_transfer_of_the_whole_amount_is_refused() {
+    void a_second_transfer_is_refused_if_only_the_note_of_the_first_names_the_invoice() {
         expire(invoice());
         hold(merchant, "INV-4711");
-        bankReports(2000, "10 1000 inv 4711", "10 1000 Reminder INV-4711");
+        bankReports(1000, "10 1000 Thanks");
+        poll(assignment(line(), "INV-4711"));
 
-        decide(line(), toMerchant()).expectStatus().isOk();
+        bankReports(2000, "10 1000 Thanks", "11 1000 Reminder INV-4711");
 
         assertRefused("TRANSFERRED");
     }
 
     @Test
-    void an_installment_does_not_count_as_the_whole_payment() {
+    void installments_add_up_even_within_one_batch_of_commands() {
         expire(invoice());
         hold(merchant, "INV-4711");
-        bankReports(1000, "10 400 inv 4711", "10 600 Rest of INV-4711");
+        bankReports(1500, "10 500 inv 4711", "10 500 Rest of INV-4711", "10 500 INV-4711 again");
 
+        announce(lines(bank, "SUSPENDED").stream()
+                .map(line -> assignment(line, "paid"))
+                .toList());
+
+        assertThat(merchantBalance()).isEqualTo(1000);
+        assertRefused("TRANSFERRED");
+    }
+
+    @Test
+    void a_line_that_was_other_money_has_not_paid_the_invoice() {
+        UUID order = invoice();
+        expire(order);
+        bankReports(2000, "10 1000 inv 4711", "10 1000 For INV-4711");
+        post(
+                        OPS,
+                        "/v1/statement-lines/" + values(line(), "lineId") + "/other-money",
+                        "{'ids': ['" + order + "'], 'note': 'typo'}")
+                .expectStatus()
+                .isOk();
         decide(line(), toMerchant()).expectStatus().isOk();
+
+        hold(merchant, "INV-4711");
 
         assertThat(invoiceState()).isEqualTo("HELD");
     }
@@ -86,7 +109,7 @@ class InvoiceLinesIT extends SettlementTestBase {
     }
 
     private void bankReports(long balance, String... entries) {
-        imported(bank, "", mt940(0, 10, balance, entries));
+        imported(bank, "", mt940(0, 9 + entries.length, balance, entries));
         matching.run();
     }
 
@@ -106,5 +129,18 @@ class InvoiceLinesIT extends SettlementTestBase {
 
     private String toMerchant() {
         return "{'action': 'PAY_OUT', 'account': '" + merchant + "/t'}";
+    }
+
+    private ResolveWorkOrder assignment(JsonNode line, String note) {
+        return new ResolveWorkOrder(
+                UUID.fromString(values(line, "workOrderId")),
+                UUID.fromString(values(line, "lineId")),
+                "~",
+                "PAY_OUT",
+                null,
+                null,
+                "ops",
+                note,
+                merchant + "/t");
     }
 }

@@ -33,7 +33,7 @@ public record CandidateItem(
     public record Debt(UUID workOrderId, @Nullable String orderName, long amount, String account) {}
 
     /** @param state of its latest attempt: PAYABLE, PAID, REFUNDED, UNPAID, HELD or TRANSFERRED */
-    public record Invoice(UUID orderId, String reference, long amount, String account, String state) {
+    public record Invoice(UUID orderId, String reference, long amount, String account, String state, long transferred) {
 
         /** Whether it has no money, and can take no other payment. */
         public boolean awaitsLine() {

@@ -75,7 +75,10 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
             case AT_PROVIDER -> wholeOutside && equal && mayBePayPals();
             // PayPal converts and pays out sums, so its lines need no equal amount.
             case BYPASSED_CHARGE -> wholeOutside && (equal || mayBePayPals());
-            case PAYABLE_INVOICE, PAID_INVOICE, TRANSFERRED_INVOICE -> named && equal;
+            // A larger line can pay several invoices.
+            case PAYABLE_INVOICE, PAID_INVOICE ->
+                named && (equal || (amount > other.amount() && !Words.isBare(other.number())));
+            case TRANSFERRED_INVOICE -> named && (equal || !Words.isBare(other.number()));
         };
     }
 
@@ -91,7 +94,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
     private String explain(Unconfirmed other) {
         String belongs =
                 "the line seems to belong to transfer " + other.id() + ", which is already posted there in full.";
-        String invoice = "the line names " + other.number() + " and has its amount, but ";
+        String invoice = "the line names " + other.number() + ", but ";
         return switch (other.state()) {
             case UNMATCHED ->
                 (other.amount() == amount
@@ -121,11 +124,12 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
                         + " as paid in another way, and try again once that is confirmed." + OR_OTHER_MONEY;
             case TRANSFERRED_INVOICE ->
                 invoice
-                        + "an earlier line has paid it. Return the transfer, and assign both of its lines to no account."
+                        + "together with an earlier line, it would overpay order " + other.id()
+                        + ". Send the money back, and assign this line and that of the return to no account."
                         + OR_OTHER_MONEY;
             case PAID_INVOICE ->
                 invoice + "order " + other.id()
-                        + " is already paid. Refund that order first, or return the transfer and assign both of its lines to no account."
+                        + " is already paid. Refund that order first, or send the money back, and assign this line and that of the return to no account."
                         + OR_OTHER_MONEY;
         };
     }

@@ -1,8 +1,6 @@
 package dev.paysaga.account.settlement.domain;
 
 import dev.paysaga.account.payment.domain.Payment;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** What the latest order with a reference means for a bank line that names it. */
 public enum InvoiceState {
@@ -16,7 +14,7 @@ public enum InvoiceState {
     UNPAID,
     /** It has no money, and its reference is held as paid in another way. */
     HELD,
-    /** It has no money, but another line with its reference and amount was assigned to the merchant. */
+    /** It has no money, but other lines have paid so much of it that this one would overpay it. */
     TRANSFERRED;
 
     /** The sums of a payment, in minor units. */
@@ -36,24 +34,13 @@ public enum InvoiceState {
         };
     }
 
-    /** Adds what is known about payments outside Paysaga. The order's own money comes first. */
-    public InvoiceState withOtherPayments(boolean held, BooleanSupplier transferred) {
-        if (this == PAYABLE || this == PAID) {
-            return this;
-        }
-        if (transferred.getAsBoolean()) {
-            return TRANSFERRED;
-        }
-        return held ? HELD : this;
+    /** @param held whether the reference is held as paid in another way */
+    public InvoiceState withHold(boolean held) {
+        return held && !takesMoney() ? HELD : this;
     }
 
-    /** How the invoice could be paid twice if a line paid it now; empty if it could not. */
-    public Optional<Unconfirmed.State> risk() {
-        return switch (this) {
-            case PAYABLE, UNPAID -> Optional.of(Unconfirmed.State.PAYABLE_INVOICE);
-            case PAID -> Optional.of(Unconfirmed.State.PAID_INVOICE);
-            case TRANSFERRED -> Optional.of(Unconfirmed.State.TRANSFERRED_INVOICE);
-            case REFUNDED, HELD -> Optional.empty();
-        };
+    /** Whether the order has or can get money that a line would add to. */
+    boolean takesMoney() {
+        return this == PAYABLE || this == PAID;
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id of a transfer; of a work order if it is {@link State#OWED}; of an order if it is an invoice
  * @param number by which a line can name it
- * @param amount in minor units, with the sign of its line. For a matched transfer, what its lines have left missing
+ * @param amount in minor units, with the sign of its line. For a matched transfer or an invoice, what its lines have left missing
  * @param matchedText of the lines that an operator has matched with it; otherwise empty
  */
 public record Unconfirmed(UUID id, State state, @Nullable String number, long amount, String matchedText) {
@@ -35,7 +35,7 @@ public record Unconfirmed(UUID id, State state, @Nullable String number, long am
         PAYABLE_INVOICE,
         /** An invoice whose order has the payer's money, or is getting it. */
         PAID_INVOICE,
-        /** An invoice that an earlier line has paid. */
+        /** An invoice that earlier lines have paid. */
         TRANSFERRED_INVOICE
     }
 

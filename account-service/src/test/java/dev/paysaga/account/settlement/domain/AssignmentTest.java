@@ -111,20 +111,37 @@ class AssignmentTest {
                 .isEqualTo(state);
     }
 
+    /** The invoice is for 100. An earlier line names it, and so does the one that is decided. */
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # order,  held,  transferred, risk
-            PAYABLE,  true,  false,       PAYABLE_INVOICE
-            PAID,     true,  true,        PAID_INVOICE
-            UNPAID,   false, false,       PAYABLE_INVOICE
-            UNPAID,   true,  false,
-            UNPAID,   true,  true,        TRANSFERRED_INVOICE
-            REFUNDED, false, false,
-            REFUNDED, false, true,        TRANSFERRED_INVOICE
+            # reference, order,    held,  earlier, line, objection
+            INV-1,       PAYABLE,  true,  0,       100,  can still pay
+            INV-1,       PAID,     true,  100,     100,  already paid
+            INV-1,       UNPAID,   false, 0,       100,  can still pay
+            INV-1,       UNPAID,   false, 0,       200,  can still pay
+            INV-1,       UNPAID,   false, 40,      59,   allowed
+            INV-1,       UNPAID,   false, 40,      60,   can still pay
+            INV-1,       UNPAID,   true,  0,       200,  allowed
+            INV-1,       UNPAID,   true,  40,      60,   allowed
+            INV-1,       UNPAID,   true,  40,      61,   overpay
+            INV-1,       UNPAID,   true,  200,     10,   overpay
+            INV-1,       REFUNDED, false, 0,       100,  allowed
+            INV-1,       REFUNDED, false, 100,     100,  overpay
+            2026,        UNPAID,   false, 0,       200,  allowed
+            2026,        UNPAID,   true,  200,     100,  allowed
+            2026,        UNPAID,   true,  100,     200,  allowed
+            2026,        UNPAID,   true,  100,     100,  overpay
             """)
-    void a_line_can_pay_only_an_invoice_that_has_no_money_and_can_take_none(
-            InvoiceState ofOrder, boolean held, boolean transferred, Unconfirmed.@Nullable State risk) {
-        assertThat(ofOrder.withOtherPayments(held, () -> transferred).risk().orElse(null))
-                .isEqualTo(risk);
+    void a_line_can_complete_only_an_invoice_that_takes_no_other_money(
+            String reference, InvoiceState ofOrder, boolean held, long earlier, long amount, String objection) {
+        var line = new AssignedLine(LINE, reference);
+        Invoice invoice = new Invoice(OTHER, reference, 100, "m/t", ofOrder.withHold(held), 0)
+                .after(List.of(new Invoice.Receipt(line, earlier, List.of())), amount);
+        var facts = new Facts(invoice.risk().stream().toList(), Set.of(), false);
+
+        assertThat(new Assignment(line, amount, Part.WHOLE, Origin.BANK, "main")
+                        .objection(facts)
+                        .orElse("allowed"))
+                .contains(objection);
     }
 }
