@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -91,7 +92,9 @@ class WebConsoleIT {
         assertThat(browser.problems()).isEmpty();
     }
 
+    /** Nightly, because another test here also starts a killed service from the console. */
     @Test
+    @Tag("nightly")
     void the_backlog_of_test_traffic_grows_while_a_process_is_killed_and_drains_after_its_start() {
         click(By.linkText("System"));
         click(By.id("traffic-button"));

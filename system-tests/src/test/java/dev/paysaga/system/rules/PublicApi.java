@@ -3,6 +3,7 @@ package dev.paysaga.system.rules;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,7 +53,7 @@ final class PublicApi {
     }
 
     static PublicApi ofThisBuild() {
-        return new PublicApi(new ClassFileImporter()
+        return read(() -> new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .importPackages(Stream.concat(
                                 Stream.of(LIBRARIES).map(name -> name.replace("..", "")),
@@ -60,10 +62,18 @@ final class PublicApi {
     }
 
     static PublicApi of(List<Path> jars) {
-        return new PublicApi(new ClassFileImporter()
+        return read(() -> new ClassFileImporter()
                 .withImportOption(location -> location.contains("/dev/paysaga/"))
                 .importLocations(
                         jars.stream().map(jar -> Location.of(jar.toUri())).toList()));
+    }
+
+    /** Other libraries' types matter only by name, and reading them takes most of the time. */
+    private static PublicApi read(Supplier<JavaClasses> classes) {
+        return ArchConfiguration.withThreadLocalScope(configuration -> {
+            configuration.setResolveMissingDependenciesFromClassPath(false);
+            return new PublicApi(classes.get());
+        });
     }
 
     Set<String> typeNames() {
