@@ -157,7 +157,8 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
                 return Adjustments.unlessPaidTwice(
                         decided,
                         workOrder,
-                        account -> lines.objection(workOrder.orderId(), account, locked.linesAssignedTo(account)));
+                        account -> lines.objection(
+                                workOrder.orderId(), account, command.getNote(), locked.linesAssignedTo(account)));
             }
         }
         return null;

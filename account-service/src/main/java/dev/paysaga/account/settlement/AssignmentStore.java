@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -105,16 +106,18 @@ final class AssignmentStore implements SuspendedLines {
     }
 
     @Override
-    public Optional<String> objection(UUID lineId, String account, List<AccountWorkOrder> unsaved) {
+    public Optional<String> objection(
+            UUID lineId, String account, @Nullable String note, List<AccountWorkOrder> unsaved) {
         return of(lineId)
                 .flatMap(assignment -> assignment.objection(new Assignment.Facts(
-                        unconfirmed(assignment, account, unsaved),
+                        unconfirmed(assignment, account, note, unsaved),
                         otherMoney(lineId).stream().map(OtherMoney::id).collect(Collectors.toSet()),
                         inquiries.isProviderBehind(lineId, account))));
     }
 
     /** In the order of a transfer's life, so that one that moves on between two queries is not missed. */
-    private List<Unconfirmed> unconfirmed(Assignment assignment, String account, List<AccountWorkOrder> unsaved) {
+    private List<Unconfirmed> unconfirmed(
+            Assignment assignment, String account, @Nullable String note, List<AccountWorkOrder> unsaved) {
         var found = new ArrayList<Unconfirmed>();
         candidates.debts(assignment).stream()
                 .filter(debt -> debt.account().equals(account))
@@ -139,7 +142,7 @@ final class AssignmentStore implements SuspendedLines {
                         row.getLong(4),
                         row.getString(5)))
                 .list());
-        invoices.named(assignment, account::equals, unsaved)
+        invoices.named(assignment.withNote(note), account::equals, unsaved)
                 .forEach(invoice -> invoice.risk().ifPresent(found::add));
         return found;
     }

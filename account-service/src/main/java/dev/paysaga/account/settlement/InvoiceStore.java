@@ -55,10 +55,10 @@ final class InvoiceStore {
             from (select l.line_id, w.amount, w.note
                   from statement_lines l join work_orders w on w.id = l.work_order_id
                   where l.status = %s and (l.assigned_to = :account or l.assigned_to is null)
-                    and (select :account = t.credit_account from transfers t where t.work_order_id = w.id and t.kind <> %s)
+                    and (select :account in (t.credit_account, t.debit_account) from transfers t where t.work_order_id = w.id and t.kind <> %s)
                   union all
                   select * from unnest(:lines::uuid[], :amounts::bigint[], :notes::text[])) a
-            left join line_details d using (line_id) where a.amount > 0
+            left join line_details d using (line_id)
             """.formatted(text(Status.RESOLVED), text(Transfer.Kind.ADJUSTMENT));
 
     private final JdbcClient jdbc;

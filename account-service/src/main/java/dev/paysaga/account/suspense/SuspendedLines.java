@@ -4,6 +4,7 @@ import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The statement lines behind work orders of kind LINE_SUSPENDED. Settlement implements it; calls join the caller's transaction. */
 public interface SuspendedLines {
@@ -11,9 +12,10 @@ public interface SuspendedLines {
     /**
      * Why moving the line's money to or from the account could post it twice; empty if it cannot.
      *
+     * @param note the operator's, which can name an invoice
      * @param unsaved the work orders of the lines that the same batch has assigned to that account
      */
-    Optional<String> objection(UUID lineId, String account, List<AccountWorkOrder> unsaved);
+    Optional<String> objection(UUID lineId, String account, @Nullable String note, List<AccountWorkOrder> unsaved);
 
     /** Records that an operator has paid the line out of suspense. */
     void resolve(UUID lineId);

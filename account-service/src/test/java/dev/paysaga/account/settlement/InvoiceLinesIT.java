@@ -43,6 +43,32 @@ class InvoiceLinesIT extends SettlementTestBase {
     }
 
     @Test
+    void the_note_of_an_assignment_names_an_invoice_as_the_banks_text_does() {
+        expire(invoice());
+        bankReports(2000, "10 1000 Thanks", "11 1000 Thanks");
+        poll(assignment(line(), "INV-4711"));
+        assertThat(merchantBalance()).isZero();
+        hold(merchant, "INV-4711");
+
+        poll(assignment(line(), "INV-4711"));
+        poll(assignment(line(), "INV-4711"));
+
+        assertThat(merchantBalance()).isEqualTo(1000);
+    }
+
+    @Test
+    void a_transfer_that_was_taken_back_has_not_paid_the_invoice() {
+        expire(invoice());
+        hold(merchant, "INV-4711");
+        bankReports(1000, "10 1000 INV-4711", "11 -1000 Recall INV-4711", "12 1000 INV-4711");
+
+        lines(bank, "SUSPENDED")
+                .forEach(line -> decide(line, toMerchant()).expectStatus().isOk());
+
+        assertThat(merchantBalance()).isEqualTo(1000);
+    }
+
+    @Test
     void installments_add_up_even_within_one_batch_of_commands() {
         expire(invoice());
         hold(merchant, "INV-4711");

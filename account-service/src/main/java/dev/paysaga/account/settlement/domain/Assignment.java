@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an operator may move a suspended line's money to or from one account. The account must not count the same money twice.
@@ -54,6 +55,14 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
                         : Optional.empty());
     }
 
+    /** For finding the invoices that the line or the operator's note names. */
+    public Assignment withNote(@Nullable String note) {
+        return note == null
+                ? this
+                : new Assignment(
+                        new AssignedLine(line.lineId(), line.text() + " | " + note), amount, part, origin, sender);
+    }
+
     /** Whether the line can still be matched with a transfer. The excess of a bank's line can be a further deposit. */
     public boolean isMatchable() {
         return part == Part.WHOLE || (part == Part.EXCESS && origin != Origin.CARD_PROVIDER);
@@ -75,10 +84,9 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
             case AT_PROVIDER -> wholeOutside && equal && mayBePayPals();
             // PayPal converts and pays out sums, so its lines need no equal amount.
             case BYPASSED_CHARGE -> wholeOutside && (equal || mayBePayPals());
-            // A larger line can pay several invoices.
-            case PAYABLE_INVOICE, PAID_INVOICE ->
-                named && (equal || (amount > other.amount() && !Words.isBare(other.number())));
-            case TRANSFERRED_INVOICE -> named && (equal || !Words.isBare(other.number()));
+            // Invoices are found by name. A larger line can pay several.
+            case PAYABLE_INVOICE, PAID_INVOICE -> equal || (amount > other.amount() && !Words.isBare(other.number()));
+            case TRANSFERRED_INVOICE -> equal || !Words.isBare(other.number());
         };
     }
 
@@ -94,7 +102,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
     private String explain(Unconfirmed other) {
         String belongs =
                 "the line seems to belong to transfer " + other.id() + ", which is already posted there in full.";
-        String invoice = "the line names " + other.number() + ", but ";
+        String invoice = "the line or the note names " + other.number() + ", but ";
         return switch (other.state()) {
             case UNMATCHED ->
                 (other.amount() == amount
@@ -125,7 +133,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
             case TRANSFERRED_INVOICE ->
                 invoice
                         + "together with an earlier line, it would overpay order " + other.id()
-                        + ". Send the money back, and assign this line and that of the return to no account."
+                        + ". If it is a second payment, send it back, and assign this line and that of the return to no account."
                         + OR_OTHER_MONEY;
             case PAID_INVOICE ->
                 invoice + "order " + other.id()

@@ -17,16 +17,19 @@ public record Invoice(
      * A line that was assigned to the merchant.
      *
      * @param line its text includes the operator's note
+     * @param amount negative if it took money back
      * @param ruledOut the references of which an operator has said that it is not their money
      */
     public record Receipt(AssignedLine line, long amount, List<String> ruledOut) {}
 
     /** @param next the amount of the line that is to be decided. What exceeds the invoice may be meant for another one */
     public Invoice after(List<Receipt> receipts, long next) {
-        long sum = receipts.stream()
-                .filter(this::isPaidBy)
-                .mapToLong(Receipt::amount)
-                .sum();
+        long sum = Math.max(
+                0,
+                receipts.stream()
+                        .filter(this::isPaidBy)
+                        .mapToLong(Receipt::amount)
+                        .sum());
         boolean overpaid = !state.takesMoney() && Math.min(next, amount) > amount - sum;
         return new Invoice(orderId, reference, amount, account, overpaid ? InvoiceState.TRANSFERRED : state, sum);
     }
@@ -47,7 +50,7 @@ public record Invoice(
     }
 
     private boolean isPaidBy(Receipt receipt) {
-        return (receipt.amount() == amount || !Words.isBare(reference))
+        return (Math.abs(receipt.amount()) == amount || !Words.isBare(reference))
                 && !receipt.ruledOut().contains(reference)
                 && receipt.line().names(reference);
     }
