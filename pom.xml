@@ -44,7 +44,7 @@
     <!-- The only place with version numbers. -->
     <properties>
         <!-- The version of Paysaga. -->
-        <revision>0.6.0</revision>
+        <revision>0.7.0</revision>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>21</maven.compiler.release>

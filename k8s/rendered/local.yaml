@@ -482,7 +482,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-4248g5gfbk
-        image: paysaga/account:0.6.0
+        image: paysaga/account:0.7.0
         lifecycle:
           preStop:
             sleep:
@@ -633,7 +633,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-4248g5gfbk
-        image: paysaga/console:0.6.0
+        image: paysaga/console:0.7.0
         lifecycle:
           preStop:
             sleep:
@@ -790,7 +790,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-4248g5gfbk
-        image: paysaga/inventory:0.6.0
+        image: paysaga/inventory:0.7.0
         lifecycle:
           preStop:
             sleep:
@@ -939,7 +939,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-4248g5gfbk
-        image: paysaga/notification:0.6.0
+        image: paysaga/notification:0.7.0
         lifecycle:
           preStop:
             sleep:
@@ -1095,7 +1095,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-4248g5gfbk
-        image: paysaga/order:0.6.0
+        image: paysaga/order:0.7.0
         lifecycle:
           preStop:
             sleep:
