@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
@@ -39,6 +40,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.junit.jupiter.api.AfterAll;
@@ -54,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.jdbc.JdbcTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -80,6 +83,7 @@ final class ReleasedDataIT {
     private record Arrival(String body, Headers headers) {}
 
     @Nested
+    @Tag("gate")
     final class Release010 extends WithOrders {
         Release010() {
             super("0.1.0");
@@ -87,7 +91,7 @@ final class ReleasedDataIT {
     }
 
     @Nested
-    @Tag("nightly")
+    @Tag("upgrade")
     final class Release020 extends WithWebhooks {
         Release020() {
             super("0.2.0");
@@ -95,7 +99,7 @@ final class ReleasedDataIT {
     }
 
     @Nested
-    @Tag("nightly")
+    @Tag("upgrade")
     final class Release030 extends WithCardsAndStatements {
         Release030() {
             super("0.3.0");
@@ -108,6 +112,7 @@ final class ReleasedDataIT {
     }
 
     @Nested
+    @Tag("upgrade")
     final class Release040 extends WithDebitsAndApprovals {
         Release040() {
             super("0.4.0");
@@ -121,6 +126,7 @@ final class ReleasedDataIT {
 
     /** {@link ReleasedOrdersIT} continues its refunds and queued orders. */
     @Nested
+    @Tag("upgrade")
     final class Release050 extends WithCardsAndStatements {
         Release050() {
             super("0.5.0");
@@ -154,6 +160,197 @@ final class ReleasedDataIT {
                     get("order", "/v1/orders/" + services.orderId("voucher"), TestTokens.token("acme", "orders:read")));
 
             assertThat(order.at("/nextAction/type").asString()).isEqualTo("INSTRUCTIONS");
+        }
+    }
+
+    /** The expected values are those that the release itself returns. */
+    @Nested
+    @Tag("gate")
+    final class Release060 extends WithCardsAndStatements {
+        Release060() {
+            super("0.6.0");
+        }
+
+        @Override
+        List<String> provenSources() {
+            return List.of("bank PROVEN 72000", "stripe PROVEN 6775");
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            # order                 | each refund: status, amount, owed, unclear, replaces | returned, owed | work order
+            refund-command-refused  | FAILED 300 300 0 {}                                  | 0 300          | REFUND_OWED 300
+            refund-replaced-in-part | FAILED 300 200 0 {}, COMPLETED 100 0 0 {"R-1":100}   | 100 200        | REFUND_OWED 200
+            refund-unclear          | FAILED 300 0 0 {}, COMPLETED 300 0 300 {"R-1":300}   | 300 0          | REFUND_UNCLEAR 300
+            refund-paid-elsewhere   | FAILED 300 0 0 {}, FAILED 200 200 0 {}               | 300 200        | REFUND_OWED 200
+            """)
+        void each_failed_refund_keeps_its_debt(String number, String refunds, String balance, String workOrder)
+                throws Exception {
+            String order = "/v1/orders/" + services.orderId(number);
+
+            assertThat(asMerchant("order", order + "/refunds").path("refunds"))
+                    .map(refund -> values(refund, "status", "amount", "owed", "unclear", "replaces"))
+                    .containsExactly(refunds.split(", "));
+            assertThat(values(asMerchant("order", order).path("payerBalance"), "returned", "owedToPayer"))
+                    .isEqualTo(balance);
+            assertThat(values(openWorkOrder(services.orderId(number)), "kind", "subject/amount"))
+                    .isEqualTo(workOrder);
+        }
+
+        @Test
+        void a_refused_command_leaves_its_work_order_open_with_the_reason() throws Exception {
+            JsonNode debt = openWorkOrder(services.orderId("refund-command-refused"));
+            JsonNode line = openWorkOrder(values(bankLine("Reminder INV-101"), "lineId"));
+
+            assertThat(values(debt, "detail"))
+                    .startsWith("Send no money yet: the payer may already have been repaid.")
+                    .contains("3.00 EUR is still owed");
+            assertThat(values(line, "detail"))
+                    .startsWith("PAY_OUT with account acme/shop was refused")
+                    .contains("60.00 EUR is in suspense");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"INV-101, 6000", "INV-102, 6000", "INV-106, 4000", "INV-110, 6000", "20270106, 6000"})
+        void an_invoice_stays_paid_in_another_way(String reference, long amount) throws Exception {
+            JsonNode orders = asMerchant("order", "/v1/orders?reference=" + reference);
+
+            assertThat(orders.path("orders"))
+                    .map(order -> values(order, "status", "reason", "amount"))
+                    .containsExactly("CANCELED PAID_ANOTHER_WAY " + amount, "CANCELED REPLACED " + amount);
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            Invoice INV-101            |  6000 | INV-101
+            INV-103 first installment  |  2000 | INV-103
+            Rest of inv 103            |  4000 | Paid INV-103
+            INV-104 installment 1 of 3 |  2000 |
+            INV-105 INV-106            | 10000 | INV-105, INV-106
+            INV-107 and INV-108        |  7000 | INV-107
+            Rest of INV-108            |  3000 | INV-108
+            Thank you                  |  6000 | INV-109
+            Payment INV-110            |  6000 | INV-110
+            Recall INV-110             | -6000 | INV-110
+            INV-111 down payment       |  2000 | INV-111
+            Invoice INV-112            |  6000 | INV-112
+            20270106 first half        |  3000 | 20270106
+            20270106 second half       |  3000 | 20270106
+            """)
+        void an_assigned_line_keeps_its_decision_and_its_posting(String text, long amount, String note)
+                throws Exception {
+            JsonNode line = bankLine(text);
+            String workOrder = values(line, "workOrderId");
+
+            assertThat(values(line, "status", "amount")).isEqualTo("RESOLVED " + amount);
+            assertThat(values(asOperator("account", "/v1/work-orders/" + workOrder), "action", "actor", "note"))
+                    .isEqualTo("PAY_OUT alice " + note);
+            assertThat(asMerchant("account", "/v1/accounts/shop/transfers?limit=100")
+                            .path("transfers"))
+                    .filteredOn(transfer -> values(transfer, "workOrderId").equals(workOrder))
+                    .map(transfer -> values(transfer, "direction", "amount"))
+                    .containsExactly((amount > 0 ? "CREDIT " : "DEBIT ") + Math.abs(amount));
+        }
+
+        @Test
+        void the_merchant_keeps_its_balance() throws Exception {
+            assertThat(asMerchant("account", "/v1/accounts/shop")
+                            .path("available")
+                            .asLong())
+                    .isEqualTo(63_200);
+        }
+
+        @Test
+        void a_line_stays_other_money() throws Exception {
+            assertThat(candidates("Rest of INV-108").path("otherMoney"))
+                    .map(statement -> values(statement, "id", "actor", "note"))
+                    .containsExactly(
+                            services.orderId("invoice-108") + " alice The first transfer paid only 10.00 of it");
+        }
+
+        /** Runs last, because it adds a line. The release counts a combined transfer in full toward each of its invoices. */
+        @Order(Integer.MAX_VALUE)
+        @Test
+        void a_new_line_shows_what_the_recorded_lines_have_paid_of_each_invoice() throws Exception {
+            String text = "INV-102 INV-103 INV-104 INV-105 INV-106 INV-109 INV-110 INV-111";
+            importAtBank(bankStatement()
+                    .replace(
+                            ":62F:C270101EUR720,00",
+                            ":61:270101C1,00NTRFNONREF\n:86:" + text + "\n:62F:C270101EUR721,00"));
+            // A line has no candidates until the matching job has seen it.
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> values(bankLine(text), "status"), "OPEN"::equals);
+
+            assertThat(candidates(text).path("invoices"))
+                    .map(invoice -> values(invoice, "reference", "state", "transferred"))
+                    .containsExactlyInAnyOrder(
+                            "INV-102 HELD 0",
+                            "INV-103 TRANSFERRED 6000",
+                            "INV-104 PAYABLE 2000",
+                            "INV-105 TRANSFERRED 10000",
+                            "INV-106 TRANSFERRED 10000",
+                            "INV-109 TRANSFERRED 6000",
+                            "INV-110 HELD 0",
+                            "INV-111 PAID 2000");
+        }
+
+        /** No API shows gaps or positions, so this reads the migrated tables. */
+        @Test
+        void a_repaired_gap_stays_repaired_and_its_order_is_complete() throws Exception {
+            JdbcTemplate inventory = services.jdbc("inventory");
+            String order = services.orderId("gap-repaired");
+
+            assertThat(inventory.queryForList(
+                            "select concat_ws(' ', lane, topic, cause, state) from lane_gaps", String.class))
+                    .containsExactly("inventory.forward order.events DELETED REPAIRED");
+            assertThat(inventory.queryForList(
+                            "select concat_ws(' ', partition, first_offset, next_offset, gap) from lane_positions where first_offset > 0",
+                            String.class))
+                    .as("the repaired partitions, none of which waits for a gap")
+                    .containsExactlyInAnyOrder("1 4 17", "5 3 20", "11 4 18");
+            assertThat(values(asMerchant("order", "/v1/orders/" + order), "status"))
+                    .isEqualTo("PAID");
+            assertThat(values(asMerchant("inventory", "/v1/reservations/" + order), "status"))
+                    .isEqualTo("COMMITTED");
+        }
+
+        private JsonNode bankLine(String text) throws Exception {
+            return asOperator("account", "/v1/statement-sources/bank/lines?limit=100")
+                    .path("lines")
+                    .valueStream()
+                    .filter(line -> values(line, "text").equals(text))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("No bank line has the text " + text));
+        }
+
+        private JsonNode candidates(String text) throws Exception {
+            return asOperator(
+                    "account",
+                    "/v1/statement-lines/" + values(bankLine(text), "lineId") + "/candidates?account=acme/shop");
+        }
+
+        private JsonNode openWorkOrder(String aggregateId) throws Exception {
+            JsonNode open = asOperator("account", "/v1/work-orders?status=OPEN&aggregateId=" + aggregateId)
+                    .path("workOrders");
+            assertThat(open).hasSize(1);
+            return open.get(0);
+        }
+
+        private JsonNode asMerchant(String service, String path) throws Exception {
+            return json(get(service, path, TestTokens.token("acme", "accounts:read", "orders:read")));
+        }
+
+        private JsonNode asOperator(String service, String path) throws Exception {
+            return json(get(service, path, operator()));
+        }
+
+        /** The members at these paths, separated by spaces. */
+        private static String values(JsonNode node, String... paths) {
+            return Stream.of(paths)
+                    .map(path -> node.requiredAt("/" + path))
+                    .map(value -> value.isString() ? value.asString() : value.toString())
+                    .collect(Collectors.joining(" "));
         }
     }
 
@@ -257,9 +454,10 @@ final class ReleasedDataIT {
                     json(get("order", "/v1/orders/" + id + "/history", token)).path("history");
 
             assertThat(history.path(0).path("to").asString()).isEqualTo("CREATED");
+            boolean byOperator = history.path(0).path("actorKind").asString("").equals("OPERATOR");
             assertThat(history.path(0).path("actor").isNull())
-                    .as("the actor, which release 0.1.0 did not record")
-                    .isEqualTo(version.equals("0.1.0"));
+                    .as("the actor: release 0.1.0 did not record it, and merchants do not see an operator's name")
+                    .isEqualTo(version.equals("0.1.0") || byOperator);
         }
 
         @Test
@@ -410,27 +608,35 @@ final class ReleasedDataIT {
         @Test
         void imported_statements_stay_proven_and_their_lines_are_known() throws Exception {
             // Other bytes, so that the lines are compared and not only the file's hash.
-            String file = Files.readString(
-                            ReleasedServices.DATA.resolve(version).resolve("bank.sta"))
-                    .replace(":20:1", ":20:2");
-            HttpRequest request = HttpRequest.newBuilder(
-                            services.address("account", "/v1/statement-sources/bank/imports"))
-                    .header("Authorization", "Bearer " + operator())
-                    .header("Content-Type", "application/octet-stream")
-                    .header("Idempotency-Key", "import-again")
-                    .POST(BodyPublishers.ofString(file))
-                    .build();
+            String file = bankStatement().replace(":20:1", ":20:2");
 
-            JsonNode imported = json(http.send(request, BodyHandlers.ofString()));
+            JsonNode imported = importAtBank(file);
 
             assertThat(imported.path("newLines").asInt()).isZero();
-            assertThat(imported.path("knownLines").asInt()).isEqualTo(5);
+            assertThat(imported.path("knownLines").asLong())
+                    .isEqualTo(
+                            file.lines().filter(line -> line.startsWith(":61:")).count());
             assertThat(json(get("account", "/v1/ledger/proof-of-cash", operator()))
                             .path("sources")
                             .valueStream())
                     .map(source -> source.path("source").asString() + " "
                             + source.path("status").asString() + " " + source.path("ledger"))
                     .containsAll(provenSources());
+        }
+
+        String bankStatement() throws IOException {
+            return Files.readString(ReleasedServices.DATA.resolve(version).resolve("bank.sta"));
+        }
+
+        JsonNode importAtBank(String file) throws Exception {
+            HttpRequest request = HttpRequest.newBuilder(
+                            services.address("account", "/v1/statement-sources/bank/imports"))
+                    .header("Authorization", "Bearer " + operator())
+                    .header("Content-Type", "application/octet-stream")
+                    .header("Idempotency-Key", UUID.randomUUID().toString())
+                    .POST(BodyPublishers.ofString(file))
+                    .build();
+            return json(http.send(request, BodyHandlers.ofString()));
         }
     }
 

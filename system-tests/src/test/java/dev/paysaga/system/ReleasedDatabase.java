@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +31,9 @@ record ReleasedDatabase(List<Table> tables) {
 
     /** Transaction ids are valid only in the server that created them, so the new server assigns its own. */
     private static final String TRANSACTION = "tx";
+
+    /** A migration inserts a first row into these tables. The recorded rows replace it. */
+    private static final Set<String> FILLED_BY_MIGRATIONS = Set.of("order_pass", "order_backfill", "relay_periods");
 
     /**
      * Rows of one table.
@@ -146,9 +150,8 @@ record ReleasedDatabase(List<Table> tables) {
         String rows =
                 table.rows().stream().map(row -> String.join("\t", row) + "\n").collect(Collectors.joining());
         try (var statement = connection.createStatement()) {
-            // A migration inserts this table's only row.
-            if (table.name().equals("order_pass")) {
-                statement.execute("delete from order_pass");
+            if (FILLED_BY_MIGRATIONS.contains(table.name())) {
+                statement.execute("delete from " + table.name());
             }
         }
         connection

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Replaces the replicas of the last release by those of this build, under load and with default settings. */
-@Tag("nightly")
+@Tag("upgrade")
 final class RollingUpgradeIT {
 
     private static final Map<String, Integer> TWO_OF_EACH =

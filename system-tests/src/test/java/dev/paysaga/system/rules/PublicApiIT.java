@@ -53,12 +53,13 @@ final class PublicApiIT {
             "dev.paysaga.saga.parking.Rehandler: METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE",
             "dev.paysaga.saga.inbox.Reactor: METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE");
 
+    @Tag("gate")
     @Test
     void this_build_is_compatible_with_the_last_release() throws IOException {
         assertCompatibleWith(Release.all().getLast(), Set.of());
     }
 
-    @Tag("nightly")
+    @Tag("upgrade")
     @ParameterizedTest
     @MethodSource("earlierReleases")
     void this_build_is_compatible_with_each_earlier_release(Release release) throws IOException {
@@ -69,6 +70,7 @@ final class PublicApiIT {
         return Release.all().subList(0, Release.all().size() - 1);
     }
 
+    @Tag("gate")
     @Test
     void the_compared_modules_have_the_whole_public_api() throws IOException {
         Set<String> compared = PublicApi.of(jars(Repository.ROOT)).typeNames();
