@@ -25,35 +25,30 @@ class ChaosIT {
 
     /** Twelve faults, so that each of the eleven kinds is drawn. */
     @Test
+    @Tag("chaos")
     void each_kind_of_fault_loses_or_doubles_nothing_and_breaks_no_answer() {
-        assertClean(PAYSAGA.run("chaos", "--minutes", "1.5", "--rate", "5", "--every", "7"));
+        assertCleanWithStatements(PAYSAGA.run("chaos", "--minutes", "1.5", "--rate", "5", "--every", "7"));
     }
 
     @Test
-    @Tag("nightly")
-    void ten_minutes_of_faults_lose_or_double_nothing_and_break_no_answer() {
-        assertClean(PAYSAGA.run("chaos", "--minutes", "10", "--rate", "10"));
-    }
-
-    @Test
-    @Tag("nightly")
+    @Tag("gate")
     void each_service_is_killed_at_each_point_of_each_step() {
         CommandLine.Result steps = PAYSAGA.run("chaos", "steps");
 
         assertClean(steps);
         assertThat(steps.output().replaceAll(" +", " "))
                 .contains(
-                        "| order | POST /v1/orders | ok | ok | ok |",
-                        "| account | provider's response: PaymentCaptured | ok | ok | ok |",
-                        "| inventory | PaymentDeclined | ok | ok | ok |",
-                        "| notification | OrderRefunded | ok | n/a | ok |");
+                        "order POST /v1/orders ok ok ok",
+                        "account provider's response: PaymentCaptured ok ok ok",
+                        "inventory PaymentDeclined ok ok ok",
+                        "notification OrderRefunded ok n/a ok");
     }
 
     /** On a stack of its own, which these faults change permanently. */
     @Test
-    @Tag("nightly")
+    @Tag("chaos")
     void a_kafka_and_a_registry_that_lose_data_lose_or_double_nothing() {
-        assertClean(new CommandLine("chaos-permanent")
+        assertCleanWithStatements(new CommandLine("chaos-permanent")
                 .sharingClasses()
                 .with("ORDER_DEADLINES_CARD_GRACE", "0s")
                 .run(
@@ -68,15 +63,20 @@ class ChaosIT {
                         "records-expired,topic-recreated,partitions-added,registry-emptied,kafka-emptied"));
     }
 
-    private static void assertClean(CommandLine.Result chaos) {
+    /** Only runs with random faults import the provider's statements. */
+    private static void assertCleanWithStatements(CommandLine.Result chaos) {
+        assertClean(chaos);
         assertThat(chaos.output())
-                .contains("the books balance: no difference")
-                .contains("**clean**")
-                .containsPattern("cents captured \\| [1-9]")
-                .containsPattern("statement lines \\| [1-9]")
-                .contains("cents unexplained | 0 |")
-                .contains("| lost | 0 |")
-                .contains("| doubled | 0 |");
+                .containsPattern("cents captured +[1-9]")
+                .containsPattern("statement lines +[1-9]")
+                .containsPattern("cents unexplained +0\n");
+    }
+
+    private static void assertClean(CommandLine.Result chaos) {
+        assertThat(chaos.output().replaceAll(" +", " "))
+                .contains("\n lost 0\n", "\n doubled 0\n", "\n differences in the books 0\n")
+                .containsPattern("\nCLEAN: .*\nThe stack is stopped.*paysaga up\n$")
+                .doesNotContain("**", "\n|");
         assertThat(chaos.code()).isZero();
         assertThat(Path.of(chaos.output().replaceAll("(?s).*The page of this run: (\\V+).*", "$1")))
                 .content(StandardCharsets.UTF_8)

@@ -93,7 +93,7 @@ class CompensationsIT extends AccountTestBase {
     }
 
     @Test
-    void a_hundred_refused_refunds_are_each_suspended_once_while_orders_continue() {
+    void a_hundred_refused_refunds_are_each_suspended_once_while_orders_continue_and_leave_suspense_when_resolved() {
         openAccounts("EUR", 10_000);
         List<UUID> orders =
                 Stream.generate(AccountTestBase::newOrder).limit(100).toList();
@@ -119,6 +119,33 @@ class CompensationsIT extends AccountTestBase {
             assertThat(openWorkOrders(order)).hasSize(1);
         });
         assertThat(merchantBalance()).isZero();
+        assertThat(suspense(orders)).isEqualTo(1_000);
         assertLedgerBalances();
+
+        resolveAll(orders.subList(0, 50), "PAY_OUT");
+        resolveAll(orders.subList(50, 100), "RETURN");
+
+        assertThat(orders).allSatisfy(order -> assertThat(openWorkOrders(order)).isEmpty());
+        assertThat(suspense(orders)).isZero();
+        assertThat(merchantBalance()).isEqualTo(500);
+        assertLedgerBalances();
+    }
+
+    private void resolveAll(List<UUID> orders, String action) {
+        poll(orders.stream()
+                .map(order -> resolve(openWorkOrders(order).getFirst(), order, action))
+                .toArray(SpecificRecord[]::new));
+    }
+
+    /** The cents of these orders that are in suspense. */
+    private long suspense(List<UUID> orders) {
+        return jdbc.sql("""
+                        select sum(case when credit_account = :suspense then amount else -amount end) from transfers
+                         where :suspense in (credit_account, debit_account) and order_id in (:orders)
+                        """)
+                .param("suspense", "~/SUSPENSE-EUR")
+                .param("orders", orders)
+                .query(Long.class)
+                .single();
     }
 }

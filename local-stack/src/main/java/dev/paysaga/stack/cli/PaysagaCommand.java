@@ -73,4 +73,15 @@ public abstract class PaysagaCommand implements Callable<Integer> {
     protected static Stack stack() {
         return new Stack(Layout.here(), Ports.from(System.getenv()), Terminal.OUT);
     }
+
+    /** The last line of a command that has stopped the embedded stack. */
+    protected static String howToStart() {
+        return "The stack is stopped, and its data is kept. Start it with: " + Layout.command("up");
+    }
+
+    /** The last line of a command that leaves the stack running. */
+    protected static String howToStop(Backend backend) {
+        return "The stack keeps running. Stop it with: "
+                + (backend == Backend.COMPOSE ? "docker compose down" : Layout.command("down"));
+    }
 }

@@ -6,7 +6,6 @@ import dev.paysaga.stack.chaos.clients.CardClients;
 import dev.paysaga.stack.chaos.clients.ClientLoad;
 import dev.paysaga.stack.chaos.clients.ClientOutcomes;
 import dev.paysaga.stack.chaos.clients.ClientTask;
-import dev.paysaga.stack.chaos.clients.Concurrently;
 import dev.paysaga.stack.chaos.clients.MerchantServers;
 import dev.paysaga.stack.chaos.clients.OrderRequestPublisher;
 import dev.paysaga.stack.chaos.clients.Promises;
@@ -55,10 +54,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,17 +65,7 @@ public final class Chaos {
     /** Longer than the longest deadline of an order, which is five minutes. */
     private static final Duration SETTLING = Duration.ofMinutes(10);
 
-    private static final List<ClientTask> STORM =
-            List.of(ClientTask.CANCEL, ClientTask.REFUND_TO_CLOSED_ACCOUNT, ClientTask.BUY);
-
-    /** Slow enough that a thousand orders take as long as ten starts of a service. */
-    private static final int STORM_RATE = 7;
-
     private static final int FIRST_CLIENTS_SECONDS = 180;
-
-    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
-
-    private static final Duration TIME_BETWEEN_KILLS = Duration.ofSeconds(3);
 
     private static final Duration REMIND_EVERY = Duration.ofSeconds(20);
 
@@ -233,50 +220,6 @@ public final class Chaos {
             }
         });
         return targets;
-    }
-
-    /**
-     * Many compensations while services are killed repeatedly: a third of the orders is canceled at a random time, a third is refunded to a
-     * closed account, the others are paid.
-     *
-     * @param kills number of kills of each service
-     * @param victims the services to kill
-     * @throws StackFailure if the system cannot be checked afterwards
-     */
-    public ChaosResult storm(int orders, int kills, List<String> victims) {
-        String setting = "%d orders, %s killed %d times each".formatted(orders, String.join(" and ", victims), kills);
-        out.println(setting);
-        var counts = new LinkedHashMap<String, Long>();
-        ClientLoad.TaskChoice tasks = (number, random) -> STORM.get((int) (number % STORM.size()));
-        long seed = ThreadLocalRandom.current().nextLong(1_000_000);
-        return check(seed, setting, tasks, null, counts, (clients, supervisor, recovery) -> {
-            var missed = new CopyOnWriteArrayList<String>();
-            var threads = new ArrayList<Runnable>();
-            threads.add(() -> clients.run(STORM_RATE, Duration.ofSeconds(orders / STORM_RATE + 1)));
-            victims.forEach(victim -> threads.add(() -> {
-                for (int kill = 0; kill < kills; kill++) {
-                    if (!killAndRestart(victim, supervisor)) {
-                        missed.add(victim + " killed (it was not running)");
-                    }
-                }
-            }));
-            Concurrently.run(threads);
-            int scheduled = kills * victims.size();
-            counts.put("kills", (long) scheduled - missed.size());
-            return new Evidence.Faults(scheduled, missed, List.of());
-        });
-    }
-
-    /** Returns false if it was not running. */
-    private boolean killAndRestart(String victim, ProcessSupervisor supervisor) {
-        supervisor.holdDown(victim);
-        boolean killed = system.kill(victim);
-        log.add(victim + " killed");
-        supervisor.release(victim);
-        Await.holds(RESTART_TIMEOUT, () -> system.isReady(victim));
-        // Time for some work between two kills, so that clients get their answers in the end.
-        LockSupport.parkNanos(TIME_BETWEEN_KILLS.toNanos());
-        return killed;
     }
 
     /**
@@ -474,7 +417,7 @@ public final class Chaos {
             counts.put("promises given", (long) promises.given().size());
             var totals = new RunTotals(system.databases(), run);
             totals.addTo(counts);
-            waiting.until("the console's work orders match the books");
+            waiting.until("the open work orders are checked");
             RunAudit.Outcome workOrders = audit.workOrders(books.differences(), counts);
             broken.addAll(workOrders.unexpected());
             var evidence = new Evidence(

@@ -163,13 +163,19 @@ public final class ChaosCommand extends PaysagaCommand {
         }
         Set<Fault> named = namedFaults();
         ChaosResult result = against == Backend.COMPOSE ? inContainers(named) : embedded(named);
-        if (!result.clean()) {
-            Terminal.OUT.println("Repeat this run with: " + Layout.command(arguments(result.seed())));
-        }
+        Terminal.OUT.print(ending(result));
         if (markdown != null) {
             append(markdown, result.markdown() + "\n");
         }
         return result.verdict().exitCode();
+    }
+
+    /** The last lines: the verdict and the next commands. */
+    String ending(ChaosResult result) {
+        String repeat =
+                result.clean() ? "" : "Repeat this run with: " + Layout.command(arguments(result.seed())) + "\n";
+        return "%n%s%n%s%s%n"
+                .formatted(result.conclusion(), repeat, against == Backend.COMPOSE ? howToStop(against) : howToStart());
     }
 
     /** Null without {@code --faults}. */

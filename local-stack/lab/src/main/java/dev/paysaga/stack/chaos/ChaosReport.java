@@ -21,19 +21,14 @@ record ChaosReport(PaymentSystem system, RunLog log, PrintStream out) {
 
     void print(ChaosResult result) {
         out.println();
-        out.print(result.books().text());
+        out.print(result.text());
         result.tolerated().forEach(difference -> out.println("  tolerated: " + difference));
-        out.println();
-        out.print(result.markdown());
-        String seed = result.isRandom() ? " The seed is " + result.seed() + "." : "";
-        if (result.verdict() == Verdict.INCONCLUSIVE) {
-            out.printf("%nINCONCLUSIVE: no check found a difference, but this run proves too little.%s%n", seed);
-        } else if (result.verdict() == Verdict.NOT_CLEAN) {
-            out.printf("%nNOT CLEAN.%s%n", seed);
+        if (result.verdict() == Verdict.NOT_CLEAN) {
+            out.printf("%nFindings:%n");
             if (!result.pending().isEmpty()) {
                 out.println("  still in flight: " + result.pending());
             }
-            result.wrong().stream().limit(50).forEach(difference -> out.println("  ✗ " + difference));
+            result.wrong().forEach(difference -> out.println("  ✗ " + difference));
             result.wrong().stream()
                     .flatMap(difference ->
                             OrderTimeline.ids(difference.subject()).limit(1))

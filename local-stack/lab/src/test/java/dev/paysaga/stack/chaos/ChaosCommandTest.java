@@ -3,6 +3,12 @@ package dev.paysaga.stack.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paysaga.reconciliation.Report;
+import dev.paysaga.stack.chaos.verdict.ChaosResult;
+import dev.paysaga.stack.chaos.verdict.Evidence;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +58,26 @@ final class ChaosCommandTest {
         String help = new CommandLine(new ChaosCommand()).getUsageMessage(Ansi.OFF);
 
         assertThat(help).containsIgnoringWhitespaces("killed, paused", "kafka-emptied", "change the stack permanently");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # arguments       | faults | in flight | verdict      | next command
+            steps             | 1      | ''        | CLEAN        | ./paysaga up
+            steps             | 1      | 3 events  | NOT CLEAN    | ./paysaga up
+            --rate 5          | 0      | ''        | INCONCLUSIVE | ./paysaga up
+            --against compose | 1      | ''        | CLEAN        | docker compose down
+            """)
+    void a_run_ends_with_its_verdict_and_the_next_command(
+            String typed, int faults, String pending, String verdict, String next) {
+        var evidence = new Evidence(Evidence.Faults.injected(faults), Evidence.NONE.clients(), List.of(), true);
+        var books = new Report(List.of(), Map.of(), Set.of());
+        var result = new ChaosResult(7, "", pending, books, List.of(), Map.of(), Map.of(), List.of(), evidence);
+
+        String ending = parse(typed).ending(result);
+
+        assertThat(ending).startsWith("\n" + verdict + ": ").endsWith(": " + next + "\n");
+        assertThat(ending.contains("Repeat this run with: ./paysaga chaos")).isEqualTo(!result.clean());
     }
 
     private static ChaosCommand parse(String arguments) {

@@ -78,29 +78,65 @@ public record ChaosResult(
                 .count();
     }
 
+    /** The verdict with its meaning, in one line. */
+    public String conclusion() {
+        return switch (verdict()) {
+            case CLEAN ->
+                tolerated.isEmpty()
+                        ? "CLEAN: no order, event or cent was lost or doubled, and the books balance."
+                        : "CLEAN: commits that asynchronous standbys lost explain all differences.";
+            case NOT_CLEAN ->
+                wrong().isEmpty()
+                        ? "NOT CLEAN: work was still in flight at the time limit."
+                        : "NOT CLEAN: the checks found differences. See the lines marked ✗ above.";
+            case INCONCLUSIVE ->
+                "INCONCLUSIVE: no check found a difference, but this run proves too little. See the lines marked ? above.";
+        };
+    }
+
+    /** The tables for a terminal. Without reconciliation's counts, which include the orders of earlier runs. */
+    public String text() {
+        String recovery = "  %-32s %5s %17s %8s%n";
+        return title() + "\n\n"
+                + evidence.steps().text(wrong())
+                + recovery.formatted("fault", "times", "longest recovery", "median")
+                + recoveryRows(recovery)
+                + "\n"
+                + countRows("  %-52s %,12d%n");
+    }
+
     /** The result as Markdown tables, for the documentation. */
     public String markdown() {
+        return evidence.steps().markdown(wrong())
+                + title() + ": **" + verdict().text() + "**\n\n"
+                + "| fault | times | longest recovery | median |\n| --- | ---: | ---: | ---: |\n"
+                + recoveryRows("| %s | %d | %s | %s |%n")
+                + "\n| | |\n| --- | ---: |\n"
+                + countRows("| %s | %,d |%n");
+    }
+
+    private String title() {
+        return isRandom() ? setting + ", seed " + seed : setting;
+    }
+
+    private String recoveryRows(String format) {
         var text = new StringBuilder();
-        text.append(evidence.steps().markdown(wrong()));
-        text.append(setting).append(isRandom() ? ", seed " + seed : "").append(": **");
-        text.append(verdict().text()).append("**\n\n");
-        text.append("| fault | times | longest recovery | median |\n| --- | ---: | ---: | ---: |\n");
         new TreeMap<>(recoveries).forEach((fault, all) -> {
             List<Duration> sorted = all.stream().sorted().toList();
-            text.append("| %s | %d | %s | %s |%n"
-                    .formatted(
-                            fault.text(),
-                            sorted.size(),
-                            seconds(sorted.getLast()),
-                            seconds(sorted.get(sorted.size() / 2))));
+            text.append(format.formatted(
+                    fault.text(), sorted.size(), seconds(sorted.getLast()), seconds(sorted.get(sorted.size() / 2))));
         });
-        text.append("\n| | |\n| --- | ---: |\n");
+        return text.toString();
+    }
+
+    private String countRows(String format) {
         var rows = new LinkedHashMap<>(counts);
         rows.put("lost", lost());
         rows.put("doubled", doubled());
         rows.put("promises broken", (long) broken.size());
         rows.put("differences in the books", (long) books.differences().size());
-        rows.forEach((name, count) -> text.append("| %s | %,d |%n".formatted(name, count)));
+        var text = new StringBuilder();
+        rows.forEach((name, count) -> text.append(format.formatted(name, count)));
         return text.toString();
     }
 

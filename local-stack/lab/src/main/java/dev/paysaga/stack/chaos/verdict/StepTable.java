@@ -74,7 +74,12 @@ public record StepTable(List<Row> rows) {
     }
 
     /** @param cells one for each point */
-    public record Row(String flow, String service, String step, List<Cell> cells) {}
+    public record Row(String flow, String service, String step, List<Cell> cells) {
+
+        private Stream<String> results(List<Difference> wrong) {
+            return cells.stream().map(cell -> cell.result(wrong).text());
+        }
+    }
 
     /** Names each point at which no order was seen. */
     List<String> missed() {
@@ -102,22 +107,35 @@ public record StepTable(List<Row> rows) {
         return rows.stream().collect(Collectors.groupingBy(Row::flow, LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** One table for each flow, padded for a terminal. */
+    /** One table for each flow. */
     String markdown(List<Difference> wrong) {
         var text = new StringBuilder();
         byFlow().forEach((flow, steps) -> {
-            text.append(line("killed", flow, Stream.of(Point.values()).map(Point::text)));
-            text.append(line("---", "---", Stream.of(Point.values()).map(point -> "---")));
-            steps.forEach(row -> text.append(line(
-                    row.service(),
-                    row.step(),
-                    row.cells().stream().map(cell -> cell.result(wrong).text()))));
+            text.append(markdownLine("killed", flow, Stream.of(Point.values()).map(Point::text)));
+            text.append(markdownLine("---", "---", Stream.of(Point.values()).map(point -> "---")));
+            steps.forEach(row -> text.append(markdownLine(row.service(), row.step(), row.results(wrong))));
             text.append('\n');
         });
         return rows.isEmpty() ? "" : text + LEGEND + "\n\n";
     }
 
-    private static String line(String service, String step, Stream<String> cells) {
+    /** The same for a terminal. */
+    String text(List<Difference> wrong) {
+        var text = new StringBuilder();
+        byFlow().forEach((flow, steps) -> {
+            text.append(textLine("killed", flow, Stream.of(Point.values()).map(Point::text)));
+            steps.forEach(row -> text.append(textLine(row.service(), row.step(), row.results(wrong))));
+            text.append('\n');
+        });
+        return rows.isEmpty() ? "" : text + LEGEND.replace(". ", ".\n").indent(2) + "\n";
+    }
+
+    private static String textLine(String service, String step, Stream<String> cells) {
+        String results = cells.map(cell -> "  %-15s".formatted(cell)).collect(Collectors.joining());
+        return "  %-12s  %-42s%s".formatted(service, step, results).stripTrailing() + "\n";
+    }
+
+    private static String markdownLine(String service, String step, Stream<String> cells) {
         return "| %-12s | %-42s |".formatted(service, step)
                 + cells.map(cell -> " %-15s |".formatted(cell)).collect(Collectors.joining()) + "\n";
     }

@@ -108,6 +108,29 @@ final class ChaosResultTest {
         assertThat(result("", overdrawn, FINDING, overdrawn, ENOUGH).wrong()).isEqualTo(FINDING);
     }
 
+    @Test
+    void a_terminal_gets_plain_tables_with_one_count_of_orders_and_a_file_gets_markdown() {
+        var cell = new StepTable.Cell(StepTable.Point.BEFORE_COMMIT, true, List.of("order-1"));
+        var steps = new StepTable(List.of(new StepTable.Row("refund", "account", "RefundRequested", List.of(cell))));
+        var result = new ChaosResult(
+                1,
+                "Steps",
+                "",
+                new Report(List.of(), Map.of("orders", 190L), Set.of()),
+                List.of(),
+                Map.of(Fault.KILL, List.of(Duration.ofSeconds(2))),
+                Map.of("orders", 135L),
+                List.of(),
+                new Evidence(ENOUGH.faults(), ENOUGH.clients(), List.of(), true, steps));
+
+        assertThat(result.text().replaceAll(" +", " "))
+                .contains("account RefundRequested ok\n", "killed 1 2.0 s 2.0 s\n", "orders 135\n", "lost 0\n")
+                .doesNotContain("|", "**", "---", "190");
+        assertThat(result.text().lines()).allMatch(line -> line.length() <= 120);
+        assertThat(result.markdown())
+                .contains("Steps: **clean**", "| killed | 1 | 2.0 s | 2.0 s |", "| orders | 135 |");
+    }
+
     private static ChaosResult result(
             String pending,
             List<Difference> books,
