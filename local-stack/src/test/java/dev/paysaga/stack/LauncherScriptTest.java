@@ -116,7 +116,7 @@ class LauncherScriptTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("system")
     void the_project_is_built_once_and_again_after_a_source_was_deleted() throws Exception {
         jdk("twenty-five", "25.0.3");
         maven("3.8.7");
@@ -135,7 +135,7 @@ class LauncherScriptTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("system")
     void a_failed_build_starts_nothing_and_is_repeated() throws Exception {
         jdk("twenty-five", "25.0.3");
         program(

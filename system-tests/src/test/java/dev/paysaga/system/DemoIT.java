@@ -2,8 +2,10 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("chaos")
 @SecondLane
 class DemoIT {
 
@@ -30,8 +32,11 @@ class DemoIT {
                 .contains("✓ Proof of cash")
                 .containsPattern("= Surplus +[1-9]")
                 .contains("\nPROVEN: nothing is unproven")
-                .contains("All is well");
-        assertThat(demo.output().lines()).allMatch(line -> line.length() <= 120);
+                .containsSubsequence(" OrderPaid ", "Starting notification-service, the console and the shop")
+                .containsPattern("\nAll is well.*\nThe stack is stopped.*paysaga up\n$");
+        // The next command contains the path of the release.
+        assertThat(demo.output().lines().filter(line -> !line.endsWith("paysaga up")))
+                .allMatch(line -> line.length() <= 120);
         assertThat(demo.output().lines().filter(line -> line.contains(" OrderPlaced ")))
                 .hasSize(1);
         assertThat(demo.code()).isZero();

@@ -52,6 +52,11 @@ public final class UpCommand extends PaysagaCommand {
                     "Use a server's optimizing compiler until the next down. Restarts the stack, which is then faster after minutes of load.")
     private boolean tuned;
 
+    @Option(
+            names = "--no-archiving",
+            description = "Record no class archives. This start is faster, but does not speed up later ones.")
+    private boolean noArchiving;
+
     @Override
     public Integer call() {
         replicas.forEach((service, count) -> {
@@ -82,7 +87,7 @@ public final class UpCommand extends PaysagaCommand {
         if (noShop) {
             stack.stop(Stack.SHOP);
         }
-        stack.archivingClasses().up(replicas);
+        (noArchiving ? stack : stack.archivingClasses()).up(replicas);
         Terminal.OUT.printf("The stack is up after %.1f s.%n%n", (System.nanoTime() - begin) / 1e9);
         StatusTable.print(stack.states(), Terminal.OUT);
         if (!serversOnly) {

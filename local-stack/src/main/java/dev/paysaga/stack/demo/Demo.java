@@ -18,11 +18,11 @@ final class Demo {
     private Demo() {}
 
     /** @return whether all scenarios succeeded and reconciliation finds no difference */
-    public static boolean play(PaymentSystem system, PrintStream out, boolean verbose) {
+    public static boolean play(PaymentSystem system, PrintStream out, boolean verbose, Runnable afterFirstOrder) {
         List<Scenarios.Outcome> outcomes;
         var scenarios = new Scenarios(system, out, verbose);
         try (scenarios) {
-            outcomes = new ArrayList<>(scenarios.all());
+            outcomes = new ArrayList<>(scenarios.all(afterFirstOrder));
         }
         out.printf("%n  Reconciliation%n");
         InFlight.Pending pending = system.inFlight().await(SETTLING);

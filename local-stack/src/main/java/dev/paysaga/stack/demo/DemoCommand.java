@@ -4,6 +4,7 @@ import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.cli.Terminal;
 import dev.paysaga.stack.control.EntryPoints;
 import dev.paysaga.stack.control.StatusTable;
+import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.embedded.Stack;
@@ -15,6 +16,11 @@ import picocli.CommandLine.Option;
         name = "demo",
         description = "Starts the stack and the sample shop, then runs order scenarios, including crashes.")
 public final class DemoCommand extends PaysagaCommand {
+
+    /** The two that are left out catch up from Kafka when they start. */
+    private static final Map<String, Integer> FOR_FIRST_ORDER = Map.of("notification", 0, Databases.CONSOLE, 0);
+
+    private static final Map<String, Integer> EVERYTHING = Map.of(Stack.SHOP, 1);
 
     @Option(names = "--once", description = "Stop the stack afterwards. Exit 0 only if all scenarios succeeded.")
     private boolean once;
@@ -41,21 +47,27 @@ public final class DemoCommand extends PaysagaCommand {
         }
         PaymentSystem system = compose();
         long begin = System.nanoTime();
-        boolean good = play(system, begin);
-        nextSteps(system, "docker compose down");
+        boolean good = play(system, () -> {});
+        EntryPoints.print(system, Terminal.OUT);
+        Terminal.OUT.print(ending(good, secondsSince(begin)));
         return good ? 0 : 1;
     }
 
+    /** Records no class archives: that slows every start, and a killed process loses its recording. */
     private int playEmbedded() {
         long begin = System.nanoTime();
         Stack stack = stack();
         boolean good;
         try {
             Terminal.OUT.println("Starting ...");
+            stack.checkPorts(EVERYTHING);
             stack.useDemoDeadlines();
-            (once ? stack : stack.archivingClasses()).up(Map.of(Stack.SHOP, 1));
-            Terminal.OUT.printf("The stack is up after %.1f s.%n", (System.nanoTime() - begin) / 1e9);
-            good = play(stack, begin);
+            stack.up(FOR_FIRST_ORDER);
+            good = play(stack, () -> {
+                Terminal.OUT.printf("%nStarting notification-service, the console and the shop ...%n");
+                stack.up(EVERYTHING);
+                Terminal.OUT.printf("The stack is up after %.1f s.%n", secondsSince(begin));
+            });
         } finally {
             if (once) {
                 stack.down();
@@ -63,22 +75,29 @@ public final class DemoCommand extends PaysagaCommand {
         }
         if (!once) {
             stack.prepareGuest();
-            nextSteps(stack, Layout.command("down"));
+            EntryPoints.print(stack, Terminal.OUT);
         }
+        Terminal.OUT.print(ending(good, secondsSince(begin)));
         return good ? 0 : 1;
     }
 
-    private boolean play(PaymentSystem system, long begin) {
-        boolean good = Demo.play(system, Terminal.OUT, verbose);
+    private boolean play(PaymentSystem system, Runnable afterFirstOrder) {
+        boolean good = Demo.play(system, Terminal.OUT, verbose, afterFirstOrder);
         Terminal.OUT.println();
         StatusTable.print(system.states(), Terminal.OUT);
-        Terminal.OUT.printf(
-                "%n%s after %.1f s.%n", good ? "All is well" : "NOT WELL", (System.nanoTime() - begin) / 1e9);
         return good;
     }
 
-    private static void nextSteps(PaymentSystem system, String stop) {
-        EntryPoints.print(system, Terminal.OUT);
-        Terminal.OUT.printf("%nThe stack keeps running. Stop it with: %s%n", stop);
+    /** The last lines: the verdict and the next command. */
+    String ending(boolean good, double seconds) {
+        String verdict = good
+                ? "All is well after %.1f s.".formatted(seconds)
+                : "NOT WELL after %.1f s. See the failures above, and a service's log with: %s"
+                        .formatted(seconds, Layout.command("logs order"));
+        return "%n%s%n%s%n".formatted(verdict, once ? howToStart() : howToStop(against));
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
     }
 }

@@ -117,9 +117,15 @@ final class Scenarios implements AutoCloseable {
         }
     }
 
-    /** Runs all scenarios, one after the other. */
-    public List<Outcome> all() {
-        var outcomes = new ArrayList<>(List.of(paid(), outOfStock(), insufficientFunds(), fiveTimesAtOnce(), refund()));
+    /**
+     * Runs all scenarios, one after the other.
+     *
+     * @param afterFirstOrder starts the processes that only the later scenarios need
+     */
+    public List<Outcome> all(Runnable afterFirstOrder) {
+        var outcomes = new ArrayList<>(List.of(paid()));
+        afterFirstOrder.run();
+        outcomes.addAll(List.of(outOfStock(), insufficientFunds(), fiveTimesAtOnce(), refund()));
         // Containers do not reach this process.
         if (system instanceof Stack) {
             outcomes.add(toldByWebhook());

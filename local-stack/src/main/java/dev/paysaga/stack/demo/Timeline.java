@@ -27,8 +27,15 @@ final class Timeline implements AutoCloseable {
     private static final int WIDTH = 120;
 
     /** Fields that are not printed, because they repeat or explain nothing. */
-    private static final Set<String> NOT_SHOWN =
-            Set.of("orderId", "merchantId", "currency", "notifyUrl", "outTradeNo", "providerAccountId", "providerRef");
+    private static final Set<String> NOT_SHOWN = Set.of(
+            "orderId",
+            "merchantId",
+            "currency",
+            "notifyUrl",
+            "outTradeNo",
+            "providerAccountId",
+            "providerRef",
+            "payerBalance");
 
     private final PrintStream out;
     private final Tail tail;

@@ -358,6 +358,11 @@ public final class Stack implements PaymentSystem, Standbys {
         return new State(name, state, running.pid(), running.port(), management, OperatingSystem.memory(running.pid()));
     }
 
+    /** @throws StackFailure if another program uses a port that {@link #up} would need for these replicas */
+    public void checkPorts(Map<String, Integer> replicas) {
+        checkPorts(processes(replicas));
+    }
+
     private void checkPorts(List<StackProcess> processes) {
         List<String> taken = processes.stream()
                 .flatMap(process -> launcher.portsInUse(process).stream())
