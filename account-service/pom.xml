@@ -43,16 +43,6 @@
             <groupId>org.apache.httpcomponents.client5</groupId>
             <artifactId>httpclient5</artifactId>
         </dependency>
-        <dependency>
-            <groupId>dev.paysaga</groupId>
-            <artifactId>payment-sandbox</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>dev.paysaga</groupId>
-            <artifactId>saga-testkit</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -86,4 +76,27 @@
             </plugin>
         </plugins>
     </build>
+    <profiles>
+        <profile>
+            <!-- ./paysaga leaves these out. -Dquick does not: they affect the versions of other libraries, and images need the tested ones. -->
+            <id>test-libraries</id>
+            <activation>
+                <property>
+                    <name>!launcher</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.paysaga</groupId>
+                    <artifactId>payment-sandbox</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.paysaga</groupId>
+                    <artifactId>saga-testkit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

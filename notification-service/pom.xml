@@ -38,21 +38,6 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-mail</artifactId>
         </dependency>
-        <dependency>
-            <groupId>com.icegreen</groupId>
-            <artifactId>greenmail-junit5</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.networknt</groupId>
-            <artifactId>json-schema-validator</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>dev.paysaga</groupId>
-            <artifactId>saga-testkit</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -86,4 +71,32 @@
             </plugin>
         </plugins>
     </build>
+    <profiles>
+        <profile>
+            <!-- ./paysaga leaves these out. -Dquick does not: they affect the versions of other libraries, and images need the tested ones. -->
+            <id>test-libraries</id>
+            <activation>
+                <property>
+                    <name>!launcher</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>com.icegreen</groupId>
+                    <artifactId>greenmail-junit5</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.networknt</groupId>
+                    <artifactId>json-schema-validator</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.paysaga</groupId>
+                    <artifactId>saga-testkit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

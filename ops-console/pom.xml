@@ -54,26 +54,6 @@
             <groupId>org.webjars.npm</groupId>
             <artifactId>uplot</artifactId>
         </dependency>
-        <dependency>
-            <groupId>dev.paysaga</groupId>
-            <artifactId>saga-testkit</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.seleniumhq.selenium</groupId>
-            <artifactId>selenium-chrome-driver</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.seleniumhq.selenium</groupId>
-            <artifactId>selenium-support</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.deque.html.axe-core</groupId>
-            <artifactId>selenium</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -126,6 +106,37 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- ./paysaga leaves these out. -Dquick does not: they affect the versions of other libraries, and images need the tested ones. -->
+            <id>test-libraries</id>
+            <activation>
+                <property>
+                    <name>!launcher</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.paysaga</groupId>
+                    <artifactId>saga-testkit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.seleniumhq.selenium</groupId>
+                    <artifactId>selenium-chrome-driver</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.seleniumhq.selenium</groupId>
+                    <artifactId>selenium-support</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.deque.html.axe-core</groupId>
+                    <artifactId>selenium</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
         <profile>
             <!-- Checks the accessibility of each page in both themes. -->
             <id>nightly</id>

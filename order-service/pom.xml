@@ -35,11 +35,6 @@
             <groupId>dev.paysaga</groupId>
             <artifactId>saga-tracing</artifactId>
         </dependency>
-        <dependency>
-            <groupId>dev.paysaga</groupId>
-            <artifactId>saga-testkit</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -73,4 +68,22 @@
             </plugin>
         </plugins>
     </build>
+    <profiles>
+        <profile>
+            <!-- ./paysaga leaves these out. -Dquick does not: they affect the versions of other libraries, and images need the tested ones. -->
+            <id>test-libraries</id>
+            <activation>
+                <property>
+                    <name>!launcher</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.paysaga</groupId>
+                    <artifactId>saga-testkit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

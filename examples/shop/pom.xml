@@ -8,7 +8,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>sample-shop</artifactId>
-    <name>Example: a shop on the merchant API</name>
+    <description>Example: a shop on the merchant API</description>
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
