@@ -1,7 +1,6 @@
 package dev.paysaga.stack.processes;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -9,7 +8,7 @@ import java.util.function.BooleanSupplier;
 public final class Await {
 
     /** Short compared with what is waited for, and long enough to cost little processor time. */
-    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration INTERVAL = Duration.ofMillis(50);
 
     private Await() {}
 
@@ -27,12 +26,17 @@ public final class Await {
 
     /** Waits until the condition holds; false if it does not hold in time. */
     public static boolean holds(Duration atMost, BooleanSupplier condition) {
+        return holds(atMost, INTERVAL, condition);
+    }
+
+    /** The same with another interval between two checks. */
+    public static boolean holds(Duration atMost, Duration interval, BooleanSupplier condition) {
         long deadline = System.nanoTime() + atMost.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(INTERVAL_NANOS);
+            LockSupport.parkNanos(interval.toNanos());
         }
         return true;
     }

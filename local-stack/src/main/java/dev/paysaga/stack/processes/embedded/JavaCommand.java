@@ -62,6 +62,9 @@ final class JavaCommand {
         if (create && !known.exists()) {
             build.deleteOthers();
             archive = known;
+        } else if (!known.exists()) {
+            // Archived classes are verified once, when they are recorded. Verifying at every start is slow.
+            add("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
         }
         return add(known.options(create));
     }

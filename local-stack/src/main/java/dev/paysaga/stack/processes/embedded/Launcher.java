@@ -25,6 +25,9 @@ final class Launcher {
     /** Longer than any successful start on a busy machine. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
+    /** Each probe opens a connection, and takes CPU time from the processes that are starting. */
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
+
     /** Longer than the graceful shutdown of a service. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(25);
 
@@ -127,7 +130,7 @@ final class Launcher {
     }
 
     private void awaitReady(StackProcess process, RunningProcess running) {
-        boolean ready = Await.holds(START_TIMEOUT, () -> {
+        boolean ready = Await.holds(START_TIMEOUT, PROBE_INTERVAL, () -> {
             if (!running.isAlive()) {
                 throw new StackFailure(process.name() + " ended before it was ready. " + endOfLog(process.name()));
             }

@@ -76,6 +76,15 @@ final class ServiceProcess implements StackProcess {
     }
 
     @Override
+    public void prepareFiles() {
+        // Unpacking deletes older builds, which a running process may still use.
+        if (RunningProcess.find(layout, name) == null) {
+            program.jar();
+            secrets.publicKey();
+        }
+    }
+
+    @Override
     public Command prepare() {
         Path application = program.jar();
         var command = new JavaCommand(layout, name, 176)

@@ -380,9 +380,11 @@ public final class Stack implements PaymentSystem, Standbys {
             for (StackProcess process : processes) {
                 CompletableFuture<?>[] needed =
                         process.needs().stream().map(started::get).toArray(CompletableFuture<?>[]::new);
+                CompletableFuture<Void> files = CompletableFuture.runAsync(process::prepareFiles, threads);
                 started.put(
                         process.name(),
-                        CompletableFuture.allOf(needed).thenRunAsync(() -> startAndReport(process, begin), threads));
+                        CompletableFuture.allOf(needed)
+                                .runAfterBothAsync(files, () -> startAndReport(process, begin), threads));
             }
             joinAll(started.values());
         }

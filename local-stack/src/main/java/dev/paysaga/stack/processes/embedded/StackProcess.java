@@ -22,6 +22,9 @@ interface StackProcess {
         return List.of();
     }
 
+    /** Does the slow parts of a first {@link #prepare} early, while the processes that this one needs are starting. */
+    default void prepareFiles() {}
+
     /** Prepares a start: unpacks files, formats storage, removes the remains of a crash. */
     Command prepare();
 
