@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -199,12 +201,7 @@ final class ManifestsTest {
 
     @Test
     void the_ingress_exposes_the_merchant_api_and_no_other_routes_of_order_service() throws IOException {
-        JsonElement rule = at(byName(rendered("production")).get("Ingress/merchant-api"), "spec", "rules")
-                .getAsJsonArray()
-                .get(0);
-        List<String> prefixes = at(rule, "http", "paths").getAsJsonArray().asList().stream()
-                .map(path -> at(path, "path").getAsString() + "/")
-                .toList();
+        List<String> prefixes = ingressPrefixes();
         Predicate<String> exposed = path -> prefixes.stream().anyMatch((path + "/")::startsWith);
         Set<String> merchants = paths("order-service/src/main/resources/gateway/openapi.json");
 
@@ -212,6 +209,25 @@ final class ManifestsTest {
                 .as("add new path prefixes to k8s/overlays/production/ingress.yaml")
                 .allMatch(exposed);
         assertThat(paths("docs/openapi/order.json")).filteredOn(exposed).isSubsetOf(merchants);
+    }
+
+    @Test
+    void a_server_forwards_the_same_routes_as_the_ingress() throws IOException {
+        Matcher rule = Pattern.compile("@merchant path_regexp (.+)")
+                .matcher(Files.readString(Repository.ROOT.resolve("deploy/server/Caddyfile")));
+        assertThat(rule.find()).isTrue();
+        List<String> prefixes = ingressPrefixes();
+        var routes = new HashSet<>(prefixes);
+        for (String service : List.of("order", "inventory", "account", "notification", "console")) {
+            routes.addAll(paths("docs/openapi/" + service + ".json"));
+        }
+
+        assertThat(routes)
+                .filteredOn(Pattern.compile(rule.group(1)).asPredicate())
+                .as("the routes that @merchant matches in deploy/server/Caddyfile")
+                .containsExactlyInAnyOrderElementsOf(routes.stream()
+                        .filter(path -> prefixes.stream().anyMatch((path + "/")::startsWith))
+                        .toList());
     }
 
     @Test
@@ -230,6 +246,15 @@ final class ManifestsTest {
                 .contains(
                         "{\"containerPort\":8090,\"name\":\"public\"}", "ORDER_GATEWAY_PUBLICPORT\",\"value\":\"8090");
         assertThat(objects.get("NetworkPolicy/to-public-port").toString()).contains("gateway", "8090");
+    }
+
+    private static List<String> ingressPrefixes() throws IOException {
+        JsonElement rule = at(byName(rendered("production")).get("Ingress/merchant-api"), "spec", "rules")
+                .getAsJsonArray()
+                .get(0);
+        return at(rule, "http", "paths").getAsJsonArray().asList().stream()
+                .map(path -> at(path, "path").getAsString() + "/")
+                .toList();
     }
 
     private static Set<String> paths(String document) throws IOException {
