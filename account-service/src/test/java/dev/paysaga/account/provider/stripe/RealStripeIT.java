@@ -2,6 +2,7 @@ package dev.paysaga.account.provider.stripe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.account.domain.provider.Snapshot.Status;
 import dev.paysaga.account.provider.ProviderFactory;
 import java.io.IOException;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -76,10 +78,19 @@ class RealStripeIT extends StripeContract {
                 page.url());
     }
 
-    @Override
-    void requestVoucher(Page page) throws Exception {
+    @Test
+    void a_restricted_key_can_read_the_account() throws Exception {
+        Assumptions.assumeTrue(credentials().apiKey().startsWith("rk_"), "the key is not a restricted one");
+        assertThat(request("/v1/account", null).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void an_issued_voucher_completes_its_page() throws Exception {
+        Page page = open(anyMethod(1000, EUR));
         assumeOffered(page, "multibanco");
         ask("Pay with Multibanco, as fill_never@example.com", page.url());
+        snapshot(page, Status.PROCESSING);
+        assertThat(session(page).at("/payment_intent/status").asString()).isEqualTo("requires_action");
     }
 
     private static void ask(String what, String url) throws IOException {

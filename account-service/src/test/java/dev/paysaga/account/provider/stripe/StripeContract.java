@@ -41,9 +41,6 @@ abstract class StripeContract extends PaymentProviderContract {
     /** A key without access to Checkout Sessions. Aborts the test if there is none. */
     abstract String limitedKey();
 
-    /** Has a voucher issued on the page, and leaves it unpaid. Aborts the test if the page offers none. */
-    abstract void requestVoucher(Page page) throws Exception;
-
     @Test
     void the_pinned_api_version_takes_the_opt_out_of_managed_payments() {
         assertThat(requestsFor(start(1000, EUR))).isOne();
@@ -81,12 +78,6 @@ abstract class StripeContract extends PaymentProviderContract {
     }
 
     @Test
-    void a_restricted_key_can_read_the_account() throws Exception {
-        assumeTrue(credentials().apiKey().startsWith("rk_"), "the key is not a restricted one");
-        assertThat(request("/v1/account", null).statusCode()).isEqualTo(200);
-    }
-
-    @Test
     void an_invalid_request_without_its_permission_gets_403() {
         PaymentProvider limited = factory().connect(new ProviderFactory.Credentials(limitedKey(), List.of()), () -> {});
         assertThatThrownBy(limited::identify).hasMessageContaining("checkout_session_write");
@@ -111,14 +102,6 @@ abstract class StripeContract extends PaymentProviderContract {
             next = lines.next();
         } while (next != null);
         assertThat(provider().balance(EUR)).isEqualTo(sum);
-    }
-
-    @Test
-    void an_issued_voucher_completes_its_page() throws Exception {
-        Page page = open(anyMethod(1000, EUR));
-        requestVoucher(page);
-        snapshot(page, Status.PROCESSING);
-        assertThat(session(page).at("/payment_intent/status").asString()).isEqualTo("requires_action");
     }
 
     private int requestsFor(ProviderCall.Start start) {

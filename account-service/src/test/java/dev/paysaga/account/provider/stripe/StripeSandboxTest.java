@@ -44,7 +44,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,11 +106,6 @@ class StripeSandboxTest extends StripeContract {
     String limitedKey() {
         account.denyPermissions(Permission.CHECKOUT_SESSION_WRITE);
         return account.apiKey();
-    }
-
-    @Override
-    void requestVoucher(Page page) {
-        Assumptions.abort("the sandbox has no vouchers");
     }
 
     @Override
