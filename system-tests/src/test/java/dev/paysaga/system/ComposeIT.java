@@ -67,17 +67,8 @@ final class ComposeIT {
         }
     }
 
-    /** Nightly, because DemoIT runs the same demo in every full build. */
     @Test
-    @Tag("nightly")
-    void the_demo_succeeds_in_containers() {
-        CommandLine.Result demo = PAYSAGA.run("demo", "--against", "compose");
-
-        assertThat(demo.code()).as(demo.output()).isZero();
-        assertThat(demo.output()).contains("the books balance: no difference");
-    }
-
-    @Test
+    @Tag("flows")
     void a_visitor_pays_in_the_shop_and_is_signed_in_to_the_console() {
         ComposeSystem system = PAYSAGA.containers();
         var visitor = new ShopVisitor(system);
@@ -95,9 +86,8 @@ final class ComposeIT {
                 .isEqualTo(200);
     }
 
-    /** Nightly, because ChaosIT kills the same programs in every full build. */
     @Test
-    @Tag("nightly")
+    @Tag("containers")
     void after_each_container_was_killed_under_load_there_is_no_difference_and_all_answers_hold() {
         var out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 

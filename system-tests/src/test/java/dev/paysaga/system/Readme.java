@@ -8,7 +8,6 @@ import dev.paysaga.stack.processes.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -21,14 +20,11 @@ final class Readme {
     /** At the start of a line, up to an explanation or a comment. */
     private static final Pattern COMMAND = Pattern.compile("(?m)^ *\\./paysaga (.+?)(?: {2}| #|$)");
 
-    private static final List<String> STOPPING = List.of("chaos", "down");
-
     private Readme() {}
 
-    /** The arguments of each command, in the order of the pages. Those that stop the stack come last, since the others need it. */
+    /** The arguments of each command, in the order of the pages. */
     static List<List<String>> commands() throws IOException {
         return Stream.concat(commandsOf("README.md"), commandsOf("docs/commands.md"))
-                .sorted(Comparator.comparing(command -> STOPPING.indexOf(command.getFirst())))
                 .toList();
     }
 
@@ -44,10 +40,6 @@ final class Readme {
             case "publish" -> assertThat(paysaga.succeed(arguments)).contains("1 of 1 orders accepted: 1 PAID.");
             case "hooks" -> assertThat(paysaga.firstLine(arguments)).startsWith("Receiving the webhooks of");
             case "tail" -> assertThat(firstEvent(paysaga, arguments)).contains("\"topic\":");
-            case "kill" -> {
-                paysaga.succeed(arguments);
-                paysaga.succeed("start", command.getLast());
-            }
             default -> paysaga.succeed(arguments);
         }
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The quick commands of {@link Readme} work as printed, and the sample order is paid. {@link WholeReadmeIT} adds the slow ones. */
+/** The quick commands of {@link Readme} work as printed, and the sample order is paid. The slow ones have their own tests. */
 @OnSharedStack
 class ReadmeIT {
     private static final Set<String> SLOW =

@@ -1,11 +1,13 @@
 package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.stack.chaos.Chaos;
 import dev.paysaga.stack.chaos.Rollout;
 import dev.paysaga.stack.client.Repeats;
 import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.stack.reconcile.Reconciliation;
 import dev.paysaga.stack.restart.GracefulRestart;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Restarts all replicas of all services gracefully, one after the other, under load. */
-@Tag("nightly")
+/** Two replicas of each service hand over their work, in a graceful restart under load and when one is paused. */
+@Tag("chaos")
 final class RollingRestartIT {
 
     private static final List<String> SERVICES = List.of("order", "inventory", "account", "notification");
@@ -38,6 +40,8 @@ final class RollingRestartIT {
 
     /** All requests and events that a replica is handling are finished within this time. */
     private static final Duration DRAINED = Duration.ofSeconds(20);
+
+    private static final Duration TAKEN_OVER = Duration.ofMinutes(3);
 
     private static final Stack STACK = new CommandLine("rolling-restart").stack();
 
@@ -80,5 +84,29 @@ final class RollingRestartIT {
                         .filter(restart -> restart.handOver().isPresent())
                         .map(restart -> restart.replica().replaceFirst("#.*", "")))
                 .containsAll(SERVICES);
+    }
+
+    @Test
+    void only_one_of_two_replicas_relays_after_the_leader_was_paused() {
+        var orders = new WalletOrders(STACK);
+        await().atMost(TAKEN_OVER).until(() -> leads("order") != leads("order#2"));
+        String leader = leads("order") ? "order" : "order#2";
+        String other = leader.equals("order") ? "order#2" : "order";
+
+        // The operating system still acknowledges packets, so the database does not notice the paused process.
+        STACK.pause(leader);
+        try {
+            await().atMost(TAKEN_OVER).until(() -> leads(other));
+        } finally {
+            STACK.resume(leader);
+        }
+
+        orders.place(200).assertPaid().assertSentInOrder();
+        await().atMost(TAKEN_OVER).until(() -> leads(leader) != leads(other));
+        assertThat(Reconciliation.of(STACK).differences()).isEmpty();
+    }
+
+    private static boolean leads(String replica) {
+        return new Actuator(STACK, replica).metric("paysaga_relay_leader") == 1;
     }
 }

@@ -79,6 +79,18 @@ final class Server {
         return result.output();
     }
 
+    void storeBackups(String setting) throws IOException {
+        Files.writeString(state.resolve("backup.env"), setting + "\n");
+    }
+
+    /** Runs commands that must end with exit code 1, and returns their output. */
+    String refusal(String command) {
+        CommandLine.Result result = shell(command);
+        System.out.println(result.output().replaceAll("(?m)^(#\\d+ .*| (Container|Volume|Network) .*|)\n", ""));
+        assertThat(result.code()).as(result.output()).isOne();
+        return result.output();
+    }
+
     /** Shell words for the ids of all containers or volumes. */
     static String all(String command) {
         return "$(docker " + command + " --quiet --filter label=com.docker.compose.project=" + PROJECT + ")";

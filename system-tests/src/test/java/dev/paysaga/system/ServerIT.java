@@ -28,12 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 
 /** One server installation through its life. The first test installs it. */
-@Tag("nightly")
+@Tag("server")
 @ExtendWith(DockerEngine.class)
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -119,6 +117,9 @@ final class ServerIT {
             assertThat(api.send(stripe.endpoints().getFirst().url().getPath(), Map.of())
                             .body())
                     .contains("invalid-callback");
+            assertThat(api.send("/v1/payer-erasures", Map.of()).body())
+                    .as("a service responds, not Caddy")
+                    .contains("urn:paysaga:problem:");
             for (String internal :
                     List.of("/v1/api-keys", "/v1/work-orders", "/v1/system", "/internal/api-key", "/actuator/health")) {
                 assertThat(api.send(internal, null).status()).as(internal).isEqualTo(404);
@@ -149,12 +150,10 @@ final class ServerIT {
     }
 
     /** Each backup and restore prints its time, for benchmarks/README.md. */
-    @ParameterizedTest
-    @CsvSource({"2, 35", "3, 600"})
+    @Test
     @Order(3)
-    void later_backups_are_restored_too_and_ten_minutes_of_load_fit_the_memory_limits(int seed, int seconds)
-            throws IOException {
-        loseTheServer(seed, seconds, () -> {});
+    void a_later_backup_is_restored_too_and_ten_minutes_of_load_fit_the_memory_limits() throws IOException {
+        loseTheServer(3, 600, () -> {});
     }
 
     @Test
@@ -182,6 +181,14 @@ final class ServerIT {
             assertThat(api.succeed("/v1/orders?outTradeNo=T-1", null).toString())
                     .contains("PAID");
         }
+    }
+
+    @Test
+    @Order(5)
+    void on_the_command_line_only_a_second_person_approves_an_opening_balance() {
+        SERVER.succeed("echo %s >> '%s/server.env' && ./paysaga up".formatted(SecondApproval.LIMIT, SERVER.state));
+
+        SecondApproval.assertRequired(SERVER.paysaga, "savings");
     }
 
     private static void assertRefused(String typed, String reason) {

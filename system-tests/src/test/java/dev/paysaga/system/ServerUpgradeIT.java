@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,10 +25,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A server of release 0.4.0 through its second month, while a shop places orders. It upgrades to the repository's HEAD, so commit
+ * A server of release 0.4.0 through its second month, while a shop places orders. It upgrades through 0.5.0 to the repository's HEAD, so commit
  * first. With {@code -Dpaysaga.keep-server=true}, the server keeps running afterwards.
  */
-@Tag("nightly")
+@Tag("server-upgrade")
 @ExtendWith(DockerEngine.class)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "mounting a file system needs root")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -36,14 +37,15 @@ final class ServerUpgradeIT {
     /** Not the last release: the upgrade from this one has a migration to fail, and finds no copy of the server's files. */
     private static final Release RELEASE = Release.of("0.4.0");
 
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    static final Duration WAIT = Duration.ofMinutes(5);
 
     /** The promise of docs/server.md. */
-    private static final Duration NOTICED_WITHIN = Duration.ofMinutes(2);
+    static final Duration NOTICED_WITHIN = Duration.ofMinutes(2);
 
+    private static final String IN_A_VOLUME = "RESTIC_REPOSITORY=storage.localhost/bucket/paysaga";
     private static final Path CHECKOUT = Path.of("target/server-checkout").toAbsolutePath();
-    private static final Server SERVER = new Server("upgraded-server", CHECKOUT);
-    private static final ServerSurroundings AROUND = new ServerSurroundings(SERVER);
+    static final Server SERVER = new Server("upgraded-server", CHECKOUT);
+    static final ServerSurroundings AROUND = new ServerSurroundings(SERVER);
 
     /** By merchant. */
     private static final Map<String, ServerLoad> LOADS = new HashMap<>();
@@ -66,7 +68,7 @@ final class ServerUpgradeIT {
         SERVER.deleteContainersAndVolumes();
         AROUND.delete();
         SERVER.succeed("""
-                rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete
+                rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete && chown 0:0 .
                 git init --quiet && git fetch --quiet '%s' HEAD && git tag next FETCH_HEAD
                 git checkout --quiet --detach %s
                 """.formatted(Repository.ROOT, RELEASE.commit()));
@@ -97,10 +99,30 @@ final class ServerUpgradeIT {
 
     @Test
     @Order(3)
-    void it_is_upgraded_to_this_build() throws Exception {
-        withOrders(
-                "upgrade", () -> assertThat(SERVER.succeed("./paysaga upgrade")).contains("Upgraded."));
+    void on_0_5_0_an_upgrade_refuses_a_repository_in_a_volume() throws IOException {
+        SERVER.succeed("git checkout --quiet --detach " + Release.of("0.5.0").commit() + " && ./paysaga upgrade");
+        SERVER.storeBackups(IN_A_VOLUME);
+        SERVER.succeed("./paysaga up && ./paysaga backup --new-repository && git merge --quiet --ff-only next");
 
+        assertThat(SERVER.refusal("./paysaga upgrade"))
+                .contains(IN_A_VOLUME + " names a folder inside", "Nothing was upgraded");
+    }
+
+    @Test
+    @Order(4)
+    void it_is_upgraded_to_this_build_which_moves_the_backups_out_of_the_volume() throws Exception {
+        SERVER.storeBackups("RESTIC_REPOSITORY=/backups");
+
+        withOrders(
+                "upgrade",
+                () -> assertThat(SERVER.succeed("./paysaga upgrade"))
+                        .contains("Upgraded.", "set it to /backups/rescued-1"));
+
+        SERVER.storeBackups(IN_A_VOLUME);
+        assertThat(SERVER.refusal("./paysaga backup")).contains("names a folder inside");
+        SERVER.storeBackups("RESTIC_REPOSITORY=/backups/rescued-1");
+        assertThat(SERVER.succeed("./paysaga restore --check")).contains("is intact");
+        SERVER.storeBackups("RESTIC_REPOSITORY=/backups");
         SERVER.awaitStatus(200, WAIT);
         assertThat(SERVER.succeed("docker image ls --quiet paysaga-test-server/previous"))
                 .isBlank();
@@ -112,7 +134,7 @@ final class ServerUpgradeIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void an_upgrade_whose_migration_fails_goes_back_and_later_backups_can_be_restored() throws Exception {
         Path settings = SERVER.state.resolve("server.env");
         String before = Files.readString(settings);
@@ -138,7 +160,7 @@ final class ServerUpgradeIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void a_filling_disk_opens_a_work_order_and_then_fails_the_status() throws Exception {
         withOrders("full-disk", () -> {
             AROUND.leaveFree(3000);
@@ -162,7 +184,7 @@ final class ServerUpgradeIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void an_outage_without_orders_and_overdue_backups_fail_the_status() {
         for (String container : List.of("kafka", "inventory-db", "console")) {
             SERVER.succeed("docker pause paysaga-test-server-%s-1".formatted(container));
@@ -181,7 +203,7 @@ final class ServerUpgradeIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void a_lost_server_is_restored_from_remote_storage() throws Exception {
         String storage = AROUND.startStorage();
         Files.writeString(SERVER.state.resolve("backup.env"), storage);
@@ -199,14 +221,15 @@ final class ServerUpgradeIT {
         assertThat(SERVER.succeed("./paysaga reconcile")).contains("no difference");
     }
 
+    /** JUnit runs a nested class after the methods above. */
+    @Nested
+    final class Mistakes extends ServerMistakes {}
+
     private static void assertUpgradeGoesBack(String cause) {
         String before = containers();
 
-        CommandLine.Result upgrade = SERVER.shell("./paysaga upgrade");
-
-        System.out.println(upgrade.output().replaceAll("(?m)^(#\\d+ .*| (Container|Volume|Network) .*|)\n", ""));
-        assertThat(upgrade.output()).contains("account did not become ready", cause, "the previous release is running");
-        assertThat(upgrade.code()).isOne();
+        assertThat(SERVER.refusal("./paysaga upgrade"))
+                .contains("account did not become ready", cause, "the previous release is running");
         assertThat(containers()).isEqualTo(before);
         SERVER.succeed("./paysaga status");
     }

@@ -27,35 +27,23 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("nightly")
+@OnSharedStack
+@Order(SharedStack.FIRST + 200) // last, because its undecodable records stay in the topics
 class StackIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(6);
 
-    private static final CommandLine PAYSAGA =
-            new CommandLine("stack").sharingClasses().with("ORDER_DEADLINES_UNCONFIRMED", "5m");
+    private static final CommandLine PAYSAGA = SharedStack.PAYSAGA;
 
     @TempDir
     Path folder;
 
     private final Stack stack = PAYSAGA.stack();
     private final Services services = new Services(stack);
-
-    @BeforeAll
-    static void up() {
-        assertThat(PAYSAGA.run("up", "--fresh")).matches(result -> result.code() == 0, "up succeeds");
-    }
-
-    @AfterAll
-    static void down() {
-        PAYSAGA.discard();
-    }
 
     @Test
     void all_processes_run_in_less_than_three_gigabytes() {
@@ -245,12 +233,15 @@ class StackIT {
     }
 
     @Test
-    void data_survives_when_all_processes_are_killed() {
+    void data_survives_and_orders_continue_when_all_processes_are_killed() {
         Merchant merchant = merchantWithStock();
         String orderId = merchant.place(Merchant.order("D-1", "alice", "EUR", "tea", 1, 100))
                 .text("orderId");
         assertThat(merchant.await(orderId, Merchant.TERMINAL, SETTLING).text("status"))
                 .isEqualTo("PAID");
+        var unfinished = new WalletOrders(stack);
+        stack.pause("account");
+        unfinished.place(10);
 
         stack.states().forEach(state -> stack.kill(state.name()));
         assertThat(states(status()).values()).containsOnly("dead");
@@ -258,22 +249,46 @@ class StackIT {
 
         assertThat(merchant.order(orderId).text("status")).isEqualTo("PAID");
         assertThat(merchant.stock("tea").number("onHand")).isEqualTo(99);
+        unfinished.assertPaid();
     }
 
-    /** Nightly, because ChaosIT kills processes under load in every full build. */
     @Test
-    void two_thousand_orders_are_settled_although_each_process_is_killed_once() {
-        List<String> processes =
-                stack.states().stream().map(state -> state.name()).toList();
+    void without_kafka_orders_are_accepted_and_the_service_is_unhealthy_but_alive() {
+        var orders = new WalletOrders(stack);
+        var service = new Actuator(stack, "order");
 
-        OrderBurst.assertSettledDespite(
-                PAYSAGA,
-                merchantWithStock(),
-                2_000,
-                () -> processes.forEach(process -> {
-                    stack.kill(process);
-                    stack.start(process);
-                }));
+        stack.kill("kafka");
+        try {
+            orders.place(10);
+            await().atMost(SETTLING).until(() -> service.metric("paysaga_outbox_lag_seconds") > 30);
+            assertThat(service.health("")).isEqualTo(503);
+            assertThat(service.health("/liveness")).isEqualTo(200);
+            orders.place(10);
+        } finally {
+            stack.start("kafka");
+        }
+
+        orders.assertPaid().assertSentInOrder();
+        await().atMost(SETTLING).until(() -> service.health("") == 200);
+    }
+
+    @Test
+    void services_work_without_the_registry_or_wait_for_it_if_they_have_no_schemas() {
+        var orders = new WalletOrders(stack);
+        // Afterwards all consumers have loaded the schemas.
+        orders.place(1).assertPaid().assertSentInOrder();
+
+        stack.kill("registry");
+        try {
+            orders.place(10).assertPaid();
+            stack.kill("inventory");
+            stack.launch("inventory");
+            orders.place(10);
+        } finally {
+            PAYSAGA.succeed("up");
+        }
+
+        orders.assertPaid().assertSentInOrder();
     }
 
     private static String jsonOrder(Merchant merchant) {

@@ -3,19 +3,25 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current build on the databases, topics, schemas and secrets that an earlier release left. */
-@Tag("nightly")
+@Tag("upgrade")
 final class UpgradedDemoIT {
 
     private static final Pattern ORDERS = Pattern.compile("(?m)^ +orders +(\\d+)$");
 
+    /** {@link ReleasedDataIT} opens the rows of the releases between them. */
+    static List<Release> firstAndLast() {
+        return List.of(Release.all().getFirst(), Release.all().getLast());
+    }
+
     @ParameterizedTest
-    @MethodSource("dev.paysaga.system.Release#all")
+    @MethodSource("firstAndLast")
     void the_demo_passes_on_the_data_of_an_earlier_release(Release release) throws IOException {
         // Orders must not time out while a killed process starts again.
         var paysaga = new CommandLine("upgraded-" + release.version()).with("ORDER_DEADLINES_UNCONFIRMED", "5m");

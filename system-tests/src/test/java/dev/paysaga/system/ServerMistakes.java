@@ -1,5 +1,9 @@
 package dev.paysaga.system;
 
+import static dev.paysaga.system.ServerUpgradeIT.AROUND;
+import static dev.paysaga.system.ServerUpgradeIT.NOTICED_WITHIN;
+import static dev.paysaga.system.ServerUpgradeIT.SERVER;
+import static dev.paysaga.system.ServerUpgradeIT.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,84 +17,36 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * An owner's mistakes on a server that release 0.5.0 has installed. It upgrades to the repository's HEAD, so commit first. With
- * {@code -Dpaysaga.keep-server=true}, the server keeps running afterwards.
- */
-@Tag("nightly")
-@ExtendWith(DockerEngine.class)
-@EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "mounting a file system needs root")
+/** An owner's mistakes, on the server that {@link ServerUpgradeIT} leaves. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-final class ServerMistakesIT {
-
-    private static final Duration WAIT = Duration.ofMinutes(5);
-
-    /** The promise of docs/server.md. */
-    private static final Duration NOTICED_WITHIN = Duration.ofMinutes(2);
+abstract class ServerMistakes {
 
     private static final String ORDER = "paysaga-test-server-order-1";
-    private static final String IN_A_VOLUME = "RESTIC_REPOSITORY=storage.localhost/bucket/paysaga";
 
-    private static final Path CHECKOUT = Path.of("target/mistakes-checkout").toAbsolutePath();
-    private static final Server SERVER = new Server("mistakes-server", CHECKOUT);
-    private static final ServerSurroundings AROUND = new ServerSurroundings(SERVER);
+    private String key = "";
 
-    private static String key = "";
-
-    @AfterAll
-    static void end() {
-        if (!Boolean.getBoolean("paysaga.keep-server")) {
-            SERVER.deleteContainersAndVolumes();
-            AROUND.delete();
-        }
-    }
-
-    @Test
-    @Order(1)
-    void an_upgrade_refuses_a_repository_in_a_volume_and_then_moves_its_backups() throws IOException {
-        Files.createDirectories(CHECKOUT);
+    @BeforeAll
+    void tuneTheServerAndOpenAShop() throws IOException {
         SERVER.paysaga.with("PAYSAGA_TUNED", "yes");
-        SERVER.deleteContainersAndVolumes();
-        AROUND.delete();
-        SERVER.succeed("""
-                rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete && chown 0:0 . && mkdir "$PAYSAGA_STATE"
-                git init --quiet && git fetch --quiet '%s' HEAD && git tag next FETCH_HEAD
-                git checkout --quiet --detach %s
-                """.formatted(Repository.ROOT, Release.of("0.5.0").commit()));
-        storeBackups(IN_A_VOLUME);
-        AROUND.create();
-        SERVER.succeed("./paysaga install --no-approval-limits --domain " + Server.DOMAIN);
+        SERVER.storeBackups("RESTIC_REPOSITORY=/backups");
+        SERVER.succeed("./paysaga up && ./paysaga backup --new-repository");
         key = SERVER.createKey("tea");
         try (Server.Client api = SERVER.client(key);
                 ServerLoad load = ServerLoad.throughOutages(api, SERVER.sandbox("tea"), 1)) {
             load.awaitMore(5);
         }
-        SERVER.succeed("git merge --quiet --ff-only next");
-
-        assertThat(refusal("./paysaga upgrade"))
-                .contains(IN_A_VOLUME + " names a folder inside", "Nothing was upgraded");
-        storeBackups("RESTIC_REPOSITORY=/backups");
-        assertThat(SERVER.succeed("./paysaga upgrade")).contains("Upgraded.", "set it to /backups/rescued-1");
-
-        storeBackups(IN_A_VOLUME);
-        assertThat(refusal("./paysaga backup")).contains("names a folder inside");
-        storeBackups("RESTIC_REPOSITORY=/backups/rescued-1");
-        assertThat(SERVER.succeed("./paysaga restore --check")).contains("is intact");
-        storeBackups("RESTIC_REPOSITORY=/backups");
-        assertSells();
     }
 
     @Test
-    @Order(2)
+    @Order(1)
     void git_pull_changes_nothing_and_a_mistyped_setting_is_explained_and_undone() throws IOException {
         String containers = SERVER.succeed("echo " + Server.all("ps"));
         SERVER.succeed("sed -i s/GATEWAY_PUBLICPORT/RENAMED/ deploy/server/docker-compose.server.yml && ./paysaga up");
@@ -98,15 +54,15 @@ final class ServerMistakesIT {
 
         SERVER.succeed("echo SAGA_OPS_APPROVALLIMITS_EUR=1,000.00 >> \"$PAYSAGA_STATE/server.env\"");
 
-        assertThat(refusal("./paysaga up")).contains("1,000.00", "with its previous settings");
+        assertThat(SERVER.refusal("./paysaga up")).contains("1,000.00", "with its previous settings");
         assertSells();
     }
 
     @Test
-    @Order(3)
+    @Order(2)
     void a_restore_after_a_failed_upgrade_and_a_change_of_owner_starts_the_release_that_ran() throws IOException {
         SERVER.succeed("git checkout --quiet . && echo 'ENV SPRING_CONFIG_LOCATION=broken.yml' >> Dockerfile");
-        assertThat(refusal("./paysaga upgrade")).contains("broken.yml", "the previous release is running");
+        assertThat(SERVER.refusal("./paysaga upgrade")).contains("broken.yml", "the previous release is running");
         List<String> orders = SERVER.sql("order", "select order_id from orders order by 1");
 
         SERVER.succeed("chown -R 1234:1234 . \"$PAYSAGA_STATE\" && ./paysaga up && ./paysaga backup");
@@ -120,10 +76,16 @@ final class ServerMistakesIT {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void keys_open_work_orders_and_the_status_fails_only_if_no_provider_account_works() throws IOException {
         SERVER.succeed("./paysaga keys create --merchant tea --name till --scope orders:read --expires "
                 + LocalDate.now(ZoneOffset.UTC).plusDays(10));
+        for (String merchant :
+                SERVER.sql("account", "select merchant_id from provider_accounts where merchant_id <> 'tea'")) {
+            try (Server.Client api = SERVER.client(SERVER.createKey(merchant))) {
+                api.succeed(providerAccount(api) + "/disable", Map.of());
+            }
+        }
         SandboxAccount provider = SERVER.sandbox("tea");
         String replacement = provider.rollApiKey();
         try (Server.Client tea = SERVER.client(key);
@@ -141,10 +103,7 @@ final class ServerMistakesIT {
             SERVER.awaitStatus(200, WAIT);
             assertThat(openAboutKeys()).containsExactly("API_KEY_EXPIRING|tea", "PROVIDER_KEY_REJECTED|tea");
 
-            String id = tea.succeed("/v1/provider-accounts", null)
-                    .findPath("providerAccountId")
-                    .asText();
-            tea.succeed("/v1/provider-accounts/" + id + "/secrets", Map.of("apiKey", replacement));
+            tea.succeed(providerAccount(tea) + "/secrets", Map.of("apiKey", replacement));
         }
         SERVER.sql("order", "update api_keys set revoked_at = now(), revoked_by = 'owner' where name = 'till'");
         await().pollInterval(Duration.ofSeconds(3))
@@ -153,14 +112,14 @@ final class ServerMistakesIT {
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void a_dump_that_cannot_fit_is_not_started() throws IOException {
         Path small = Files.writeString(
                 SERVER.state.resolve("small.yml"), "services: {cli: {volumes: ['${SMALL_DISK}/work:/work']}}");
         SERVER.succeed("install -d -m 777 \"$SMALL_DISK/work\"");
         AROUND.leaveFree(1050);
         try {
-            assertThat(refusal("PAYSAGA_COMPOSE_FILES+=:'" + small + "' ./paysaga backup"))
+            assertThat(SERVER.refusal("PAYSAGA_COMPOSE_FILES+=:'" + small + "' ./paysaga backup"))
                     .contains("Not started: the dumps need");
         } finally {
             AROUND.deleteFiller();
@@ -171,7 +130,7 @@ final class ServerMistakesIT {
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void the_status_fails_while_the_merchant_api_is_cut_off_or_keeps_restarting() {
         SERVER.awaitStatus(200, WAIT);
         SERVER.succeed("docker network disconnect paysaga-test-server_edge " + ORDER);
@@ -190,11 +149,18 @@ final class ServerMistakesIT {
     }
 
     @Test
-    @Order(7)
+    @Order(6)
     void a_reboot_ignores_the_broken_checkout() throws IOException {
         SERVER.succeed("ids=\"%s\" && docker kill $ids && docker start $ids".formatted(Server.all("ps")));
 
         assertSells();
+    }
+
+    private static String providerAccount(Server.Client api) {
+        return "/v1/provider-accounts/"
+                + api.succeed("/v1/provider-accounts", null)
+                        .findPath("providerAccountId")
+                        .asText();
     }
 
     private static String lastCheck() {
@@ -207,18 +173,7 @@ final class ServerMistakesIT {
                 "select kind, merchant_id from work_orders where status = 'OPEN' and kind like '%KEY%' order by 1");
     }
 
-    private static void storeBackups(String setting) throws IOException {
-        Files.writeString(SERVER.state.resolve("backup.env"), setting + "\n");
-    }
-
-    private static String refusal(String command) {
-        CommandLine.Result result = SERVER.shell(command);
-        System.out.println(result.output().replaceAll("(?m)^(#\\d+ .*| (Container|Volume|Network) .*|)\n", ""));
-        assertThat(result.code()).as(result.output()).isOne();
-        return result.output();
-    }
-
-    private static void assertSells() throws IOException {
+    private void assertSells() throws IOException {
         SERVER.awaitStatus(200, WAIT);
         try (Server.Client api = SERVER.client(key)) {
             String id = api.succeed("/v1/orders", order("payerAccountId", "w0"))
