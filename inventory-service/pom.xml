@@ -10,6 +10,7 @@
     <artifactId>inventory-service</artifactId>
 
     <properties>
+        <module.suite>${suite.services}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 

@@ -10,6 +10,7 @@
     <artifactId>local-stack</artifactId>
 
     <properties>
+        <module.suite>${suite.system}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
         <!-- The Dockerfile sets it: containers have a registry of their own. -->
         <registry.skip>false</registry.skip>

@@ -10,6 +10,7 @@
     <artifactId>ops-console</artifactId>
 
     <properties>
+        <module.suite>${suite.console}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 
@@ -136,23 +137,6 @@
                     <scope>test</scope>
                 </dependency>
             </dependencies>
-        </profile>
-        <profile>
-            <!-- Checks the accessibility of each page in both themes. -->
-            <id>nightly</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <paysaga.nightly>true</paysaga.nightly>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -10,6 +10,7 @@
     <artifactId>simulation</artifactId>
 
     <properties>
+        <module.suite>${suite.services}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
         <simulation.heap>3500m</simulation.heap>
     </properties>
@@ -69,8 +70,16 @@
     <profiles>
         <profile>
             <id>nightly</id>
+            <activation>
+                <property>
+                    <name>suite</name>
+                    <value>exhaustive</value>
+                </property>
+            </activation>
             <properties>
                 <simulation.heap>10g</simulation.heap>
+                <test.limit>6 h</test.limit>
+                <test.module.limit.seconds>43200</test.module.limit.seconds>
             </properties>
         </profile>
     </profiles>

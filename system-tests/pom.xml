@@ -10,9 +10,10 @@
     <artifactId>system-tests</artifactId>
 
     <properties>
+        <module.suite>${suite.system}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- false: classes with @SecondLane do not run in parallel with the others. -->
-        <two.lanes>true</two.lanes>
+        <test.limit>2 h</test.limit>
+        <test.module.limit.seconds>43200</test.module.limit.seconds>
     </properties>
 
     <dependencies>
@@ -99,6 +100,16 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>org.apache.maven</groupId>
+            <artifactId>maven-model-builder</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>io.kubernetes</groupId>
             <artifactId>client-java-api</artifactId>
             <scope>test</scope>
@@ -118,39 +129,9 @@
                 <configuration>
                     <systemPropertyVariables>
                         <maven.repo.local>${settings.localRepository}</maven.repo.local>
-                        <junit.jupiter.execution.parallel.enabled>${two.lanes}</junit.jupiter.execution.parallel.enabled>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
-            <plugin>
-                <!-- This module is built last. -->
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-antrun-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>left-out</id>
-                        <phase>verify</phase>
-                        <goals>
-                            <goal>run</goal>
-                        </goals>
-                        <configuration>
-                            <target>
-                                <echo message="${build.left-out}"/>
-                            </target>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- The nightly tests measure times and need the whole machine. -->
-            <id>nightly</id>
-            <properties>
-                <two.lanes>false</two.lanes>
-            </properties>
-        </profile>
-    </profiles>
 </project>

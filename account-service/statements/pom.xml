@@ -11,6 +11,7 @@
     <description>Reads bank and provider statements: camt.053, MT940 and CSV.</description>
 
     <properties>
+        <module.suite>${suite.services}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 

@@ -11,6 +11,7 @@
     <description>Example: a shop on the merchant API</description>
 
     <properties>
+        <module.suite>${suite.system}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 

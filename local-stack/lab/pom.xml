@@ -11,6 +11,7 @@
     <description>Chaos and benchmarks: the commands "paysaga chaos" and "paysaga bench".</description>
 
     <properties>
+        <module.suite>${suite.system}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 

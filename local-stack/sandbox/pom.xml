@@ -11,6 +11,7 @@
     <description>A stand-in for Stripe with a pay page and injectable faults.</description>
 
     <properties>
+        <module.suite>${suite.system}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 

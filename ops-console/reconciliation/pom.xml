@@ -11,6 +11,7 @@
     <description>Compares what the four services state about themselves with each other and with the topics. Shares no code with them.</description>
 
     <properties>
+        <module.suite>${suite.console}</module.suite>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ./paysaga} on a server, with a simulated Docker that records its calls. */
 @EnabledOnOs(OS.LINUX)
-@Tag("full")
+@Tag("containers")
 class ServerScriptTest {
 
     private static final String DOCKER = """

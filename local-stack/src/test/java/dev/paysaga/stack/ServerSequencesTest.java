@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * orders, or the last message names the command that brings it back. {@code -Dpaysaga.sequences=N} runs more seeds.
  */
 @EnabledOnOs(OS.LINUX)
-@Tag("full")
+@Tag("containers")
 class ServerSequencesTest {
 
     private static final String BAD_LIMIT = "SAGA_OPS_APPROVALLIMITS_EUR=1,000.00";

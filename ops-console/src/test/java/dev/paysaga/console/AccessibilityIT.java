@@ -8,7 +8,6 @@ import dev.paysaga.testkit.browser.Browser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,6 @@ import org.openqa.selenium.Keys;
 
 /** Each page while account-service is down: no finding about accessibility, and no breach of the content security policy. */
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
-@Tag("nightly")
 class AccessibilityIT extends PagesInBrowser {
 
     @ParameterizedTest

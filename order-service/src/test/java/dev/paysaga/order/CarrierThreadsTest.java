@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each case needs its own JVM, because the JDK creates the scheduler of virtual threads once. */
-@Tag("full")
+@Tag("services")
 class CarrierThreadsTest {
 
     @ParameterizedTest

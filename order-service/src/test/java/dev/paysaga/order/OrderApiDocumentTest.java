@@ -4,7 +4,7 @@ import dev.paysaga.testkit.api.ApiContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("rules")
 class OrderApiDocumentTest {
 
     @Test

@@ -78,7 +78,7 @@ class AttemptsTest {
 
     @ParameterizedTest
     @MethodSource("largeWorlds")
-    @Tag("nightly")
+    @Tag("exhaustive")
     void nor_does_one_with_every_method_and_lost_responses_or_time_outs(PaymentWorld world) {
         settles(world);
     }

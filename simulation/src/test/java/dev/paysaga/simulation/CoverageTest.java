@@ -63,7 +63,7 @@ class CoverageTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void larger_configurations_reach_no_other_combinations() {
         Coverage larger = Coverage.of(Stream.of(
                         ONE.canceled().refunds(2).restocked().blocked().redelivered(2),

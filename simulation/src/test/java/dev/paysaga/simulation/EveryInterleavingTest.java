@@ -259,7 +259,7 @@ class EveryInterleavingTest {
         holds(found);
     }
 
-    // ---- the nightly profile goes further: mvn verify -Pnightly, with 10 GB of memory ----
+    // ---- the suite "exhaustive" goes further, with 10 GB of memory ----
 
     static Stream<PaymentWorld> largeCardWorlds() {
         return Stream.of(
@@ -276,7 +276,7 @@ class EveryInterleavingTest {
 
     @ParameterizedTest
     @MethodSource("largeCardWorlds")
-    @Tag("nightly")
+    @Tag("exhaustive")
     void a_card_order_with_more_faults(PaymentWorld world) {
         settles(world);
     }
@@ -292,45 +292,45 @@ class EveryInterleavingTest {
 
     @ParameterizedTest
     @MethodSource("largeCheckoutWorlds")
-    @Tag("nightly")
+    @Tag("exhaustive")
     void checkout_orders_with_more_faults(PaymentWorld world) {
         settles(world);
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void two_orders_with_two_refunds_and_a_blocked_payer() {
         explores(ONE.orders(2).canceled().refunds(2).blocked());
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void two_orders_with_two_refunds_and_two_duplicates() {
         explores(ONE.orders(2).canceled().refunds(2).redelivered(2));
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void two_orders_with_a_blocked_payer_and_a_duplicate() {
         explores(ONE.orders(2).canceled().refunds(1).blocked().redelivered(1));
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void two_orders_with_three_duplicates() {
         explores(ONE.orders(2).canceled().refunds(1).redelivered(3));
         explores(ONE.orders(2).wallet(0).free().canceled().redelivered(1));
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void three_orders_for_one_unit_and_one_wallet() {
         explores(ONE.orders(3).canceled());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    @Tag("nightly")
+    @Tag("exhaustive")
     void many_random_walks_through_a_large_configuration_find_no_violation(long seed) {
         holds(Explorer.walk(LARGE.choreography(), seed, 20_000));
     }

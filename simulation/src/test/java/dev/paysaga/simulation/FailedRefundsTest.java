@@ -71,7 +71,7 @@ class FailedRefundsTest {
 
     @ParameterizedTest
     @MethodSource("deeperWorlds")
-    @Tag("nightly")
+    @Tag("exhaustive")
     void also_with_a_third_refund_or_slow_events(PaymentWorld world) {
         Exploration found = Explorer.exhaust(world.choreography(), 10_000_000);
 
@@ -106,7 +106,7 @@ class FailedRefundsTest {
 
     @ParameterizedTest
     @MethodSource("largeWorlds")
-    @Tag("nightly")
+    @Tag("exhaustive")
     void also_on_many_more_walks(PaymentWorld world) {
         holds(Explorer.walk(world.choreography(), 2, 1_500));
     }

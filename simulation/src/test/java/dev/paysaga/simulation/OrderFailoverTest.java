@@ -75,7 +75,7 @@ class OrderFailoverTest {
 
     @ParameterizedTest
     @MethodSource("largeWorlds")
-    @Tag("nightly")
+    @Tag("exhaustive")
     void also_with_replaced_refunds_other_methods_or_two_attempts(PaymentWorld world) {
         a_recovered_order_loses_nothing_and_can_always_settle(world);
     }
@@ -91,7 +91,7 @@ class OrderFailoverTest {
 
     /** The order cannot hold two open refunds of its whole amount, so the service opens NOT_RECOVERED. */
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void a_wallet_refund_is_not_restored_if_the_failure_that_allowed_it_was_not_published() {
         PaymentWorld world = WALLET.refunds(2).blocked().and(IN_TIME, PROMPT, UNPUBLISHED);
 

@@ -68,7 +68,7 @@ class PayerSideTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("exhaustive")
     void nor_if_staff_try_each_way_twice() {
         no_payer_pays_twice_or_is_repaid_twice(ONE_CLAIM.and(SECOND_ATTEMPT, DASHBOARD_REFUND));
     }

@@ -21,7 +21,7 @@ import org.openqa.selenium.WebElement;
 
 /** The API reference in Chromium. Screenshots go to {@code target/screenshots}. */
 @OnSharedStack
-@Tag("nightly")
+@Tag("console")
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class ApiReferencePageIT {
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ./paysaga bench} writes to the services' databases and takes over their relays. Afterwards everything must still agree. */
-@Tag("nightly")
+@Tag("exhaustive")
 class BenchIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(4);

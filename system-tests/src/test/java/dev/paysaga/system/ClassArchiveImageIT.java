@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The class archives of the images. A failed training does not fail the build, so only this test notices one. */
 @SecondLane
 @ExtendWith(DockerEngine.class)
-@Tag("nightly")
+@Tag("containers")
 final class ClassArchiveImageIT {
 
     private static final String IMAGE = "paysaga-test-archive/";

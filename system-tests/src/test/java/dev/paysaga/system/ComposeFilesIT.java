@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Single containers of {@code docker-compose.yml}, from a clone whose files only their owner can read, as with umask 077. */
 @SecondLane
 @ExtendWith(DockerEngine.class)
-@Tag("nightly")
+@Tag("containers")
 final class ComposeFilesIT {
 
     private static final String SERVER = "deploy/server/docker-compose.server.yml";

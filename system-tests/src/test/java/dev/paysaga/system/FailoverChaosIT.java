@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("nightly")
+@Tag("failover")
 class FailoverChaosIT {
 
     @ParameterizedTest

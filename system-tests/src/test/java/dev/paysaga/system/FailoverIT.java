@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Promotes asynchronous standbys that lack commits whose events are already published. Each test has its own merchant. */
 @SecondLane
+@Tag("failover")
 class FailoverIT {
 
     private static final Duration SETTLING = Duration.ofMinutes(2);
@@ -96,7 +97,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("nightly")
     void a_failover_that_loses_only_a_new_order_restores_it() {
         stack.inFlight().await(SETTLING);
         stack.lag("order-db");
@@ -146,7 +146,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("nightly")
     void stock_is_not_sold_twice_and_a_lost_receipt_gets_a_work_order() {
         shop.receive("rare", "rare", 1);
         stack.lag("inventory-db");
@@ -200,7 +199,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("nightly")
     void during_a_broker_outage_an_ordinary_restart_still_accepts_orders() {
         pay("A", "alice", "tea");
         stack.kill("kafka");

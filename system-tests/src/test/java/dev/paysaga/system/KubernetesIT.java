@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Installs the overlays as k8s/README.md prints it, on a node that {@code .ci/start-node} starts. The node has no network link to this
  * machine, so no command can reach another cluster, and {@link KubernetesScenarios} runs in a JVM on the node.
  */
-@Tag("nightly")
+@Tag("kubernetes")
 @ExtendWith(DockerEngine.class)
 final class KubernetesIT {
 

@@ -21,11 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Creates a new service outside the checkout, with the released libraries only, and runs it. Nightly, because it builds all libraries a
- * second time, with their Javadoc.
- */
-@Tag("nightly")
+/** Creates a new service outside the checkout, with the released libraries only, and runs it. */
+@Tag("starter")
 class ReleasedLibrariesIT {
 
     /** The published modules. The parent POM is one of them, because it defines the versions. */

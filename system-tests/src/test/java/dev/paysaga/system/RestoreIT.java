@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Restores databases from copies of their folders while the other services keep running with later data. */
 @OnSharedStack
-@Tag("nightly")
+@Tag("failover")
 @Order(SharedStack.FIRST + 2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestoreIT {

@@ -27,7 +27,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** A visitor's first minutes, in Chromium only. Screenshots go to {@code target/screenshots}. */
 @OnSharedStack
-@Tag("nightly")
+@Tag("console")
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class ShopBrowserIT {
     private static final int NARROW = 360;

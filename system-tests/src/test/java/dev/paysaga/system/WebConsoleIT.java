@@ -36,6 +36,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@Tag("console")
 class WebConsoleIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -92,9 +93,7 @@ class WebConsoleIT {
         assertThat(browser.problems()).isEmpty();
     }
 
-    /** Nightly, because another test here also starts a killed service from the console. */
     @Test
-    @Tag("nightly")
     void the_backlog_of_test_traffic_grows_while_a_process_is_killed_and_drains_after_its_start() {
         click(By.linkText("System"));
         click(By.id("traffic-button"));

@@ -87,7 +87,7 @@ class StatementFilesTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("services")
     void the_limits_hold_for_all_entries_together_whatever_size_they_state() throws IOException {
         String half = "%PDF" + " ".repeat(StatementReader.MAX_BYTES / 2);
         String statements = ":60F:C251229EUR0,\n:62F:C251229EUR0,\n".repeat(Quota.MAX_ITEMS / 2 + 1);

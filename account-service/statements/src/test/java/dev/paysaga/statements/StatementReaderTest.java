@@ -50,13 +50,13 @@ class StatementReaderTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("services")
     void too_many_entries_are_refused() {
         assertRefused(":60F:C251229EUR0,\n:62F:C251229EUR0,\n".repeat(Quota.MAX_ITEMS + 1), "more than 100000 entries");
     }
 
     @Test
-    @Tag("full")
+    @Tag("services")
     void too_much_text_is_refused() {
         String entry = ":61:251229C0,NTRFNONREF\n:86:" + "x".repeat(50_000) + "\n";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each {@code paysaga} command in the documentation exists, with its options. */
-@Tag("full")
+@Tag("rules")
 class DocumentedCommandsTest {
 
     private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores and restores backups with the real restic, in MinIO and through OpenSSH. */
+@Tag("containers")
 final class RemoteStorageIT {
 
     private static final String PASSPHRASE = UUID.randomUUID().toString();

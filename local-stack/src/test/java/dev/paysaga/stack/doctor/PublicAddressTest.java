@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Against an HTTPS server on loopback, with self-signed certificates that last 90 days. */
-@Tag("full")
+@Tag("containers")
 class PublicAddressTest {
 
     private static final String PASSWORD = "for-tests";

@@ -20,10 +20,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Here, because the command line's module has no PostgreSQL for tests. */
 @SecondLane
+@Tag("failover")
 final class ConsistentSnapshotsIT {
 
     private static final List<String> SERVICES = List.of("publisher", "consumer");

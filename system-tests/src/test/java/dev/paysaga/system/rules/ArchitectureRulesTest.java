@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each rule of {@link ArchitectureTest} can fail: test classes of this module in the packages of others break all of them. */
-@Tag("full")
+@Tag("rules")
 final class ArchitectureRulesTest {
 
     private static final JavaClasses VIOLATIONS = new ClassFileImporter()

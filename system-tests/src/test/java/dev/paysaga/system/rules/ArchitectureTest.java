@@ -59,7 +59,7 @@ import org.springframework.web.bind.annotation.RestController;
  * <p>{@link ArchitectureRulesTest} checks that each rule can fail.
  */
 @AnalyzeClasses(packages = "dev.paysaga", importOptions = ImportOption.DoNotIncludeTests.class)
-@ArchTag("full")
+@ArchTag("rules")
 final class ArchitectureTest {
 
     private static final List<String> SERVICES = List.of("order", "inventory", "account", "notification");

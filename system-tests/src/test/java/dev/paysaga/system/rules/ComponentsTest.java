@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import org.apache.kafka.common.acl.AclBinding;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The optional kustomize components. */
+@Tag("rules")
 final class ComponentsTest {
 
     @Test

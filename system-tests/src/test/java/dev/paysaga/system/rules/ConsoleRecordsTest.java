@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  * would show as 0 or blank. This test compares each record with what the services of this build send.
  */
 @AnalyzeClasses(packages = "dev.paysaga", importOptions = ImportOption.DoNotIncludeTests.class)
-@ArchTag("full")
+@ArchTag("rules")
 final class ConsoleRecordsTest {
 
     private static final Set<String> NOT_FROM_A_SERVICE = Set.of(

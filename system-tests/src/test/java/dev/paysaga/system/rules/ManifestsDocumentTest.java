@@ -10,10 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rendered Kubernetes overlays are generated from their sources, where {@code kubectl} is installed. */
+@Tag("rules")
 final class ManifestsDocumentTest {
 
     @ParameterizedTest

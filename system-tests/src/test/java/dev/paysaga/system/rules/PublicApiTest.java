@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@link PublicApiIT} finds the incompatible changes that keep a name, such as a class made final.
  */
-@Tag("full")
+@Tag("rules")
 final class PublicApiTest {
 
     @Test

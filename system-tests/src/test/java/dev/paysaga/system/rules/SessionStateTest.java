@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * No code changes its database session beyond the end of a transaction. Behind a pooler in transaction mode, the change would apply to
  * another client. Exempt are the relay, which has sessions of its own, and the classes that guard against such changes.
  */
-@Tag("full")
+@Tag("rules")
 final class SessionStateTest {
 
     private static final List<String> MODULES = List.of(

@@ -59,7 +59,7 @@ class LedgerTest {
     /** What operators' postings about differences have added to the merchant's account. */
     private long merchantAdjustments;
 
-    @Tag("nightly")
+    @Tag("services")
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {4, 5, 6, 7, 8})
     void further_seeds_keep_the_balances_too(long seed) {

@@ -18,12 +18,13 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Imports generated months and compares with the truth. {@code -Dpaysaga.months=10000} runs more of them. */
 class GeneratedBankTest {
 
-    private static final int MONTHS = Integer.getInteger("paysaga.months", isQuickTier() ? 30 : 300);
+    private int months = 30;
     private static final Source BANK = new Source(
             "main",
             Source.Type.BANK,
@@ -82,13 +83,19 @@ class GeneratedBankTest {
         });
     }
 
-    /** The further seeds have rare orders of equal lines. */
-    private static boolean isQuickTier() {
-        return System.getProperty("paysaga.tags", "").contains("!full");
+    @Test
+    @Tag("services")
+    void the_same_holds_for_more_months() {
+        months = Integer.getInteger("paysaga.months", 300);
+
+        a_file_adds_exactly_its_new_lines_unless_it_leaves_a_gap_or_is_ambiguous();
+        a_zip_with_all_files_of_one_format_is_read_whatever_their_names();
+        after_a_hidden_gap_no_line_is_doubled_and_a_file_of_the_whole_month_adds_the_rest();
     }
 
-    private static void eachMonth(Consumer<Month> check) {
-        for (int seed : IntStream.concat(IntStream.range(0, MONTHS), IntStream.of(2597, 5536, 5998))
+    /** The further seeds have rare orders of equal lines. */
+    private void eachMonth(Consumer<Month> check) {
+        for (int seed : IntStream.concat(IntStream.range(0, months), IntStream.of(2597, 5536, 5998))
                 .toArray()) {
             var month = new Month(new Random(seed));
             try {

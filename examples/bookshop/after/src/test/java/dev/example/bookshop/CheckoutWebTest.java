@@ -16,7 +16,7 @@ import org.springframework.security.test.context.support.WithMockUser;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
-@Tag("full")
+@Tag("starter")
 @WebMvcTest(Checkout.class)
 @WithMockUser
 final class CheckoutWebTest {

@@ -11,9 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The diff that opens docs/starter.md is the whole difference between the two applications. */
+@Tag("starter")
 final class DocumentedDiffTest {
     /** Hunks by file name. */
     private final Map<String, String> diff = new HashMap<>();

@@ -14,7 +14,7 @@ import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.jdbc.Sql;
 
 /** Shares its context with {@link CatalogOnH2Test}. */
-@Tag("full")
+@Tag("starter")
 @SpringBootTest
 @ActiveProfiles("h2")
 @AutoConfigureMockMvc

@@ -17,7 +17,7 @@ import org.springframework.test.context.jdbc.Sql;
 import org.springframework.test.context.transaction.TestTransaction;
 
 /** Both ends of an event, on H2 and without Kafka. */
-@Tag("full")
+@Tag("starter")
 @DataJpaTest
 @Import({Checkout.class, Warehouse.class})
 @Sql(statements = "insert into book (isbn, copies) values ('1', 10)")

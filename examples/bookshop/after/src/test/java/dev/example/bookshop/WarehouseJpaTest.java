@@ -10,7 +10,7 @@ import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.jdbc.Sql;
 
-@Tag("full")
+@Tag("starter")
 @DataJpaTest
 @Import(Warehouse.class)
 @Sql(statements = "insert into book (isbn, copies) values ('1', 10)")

@@ -18,7 +18,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 /** The whole application without servers. */
-@Tag("full")
+@Tag("starter")
 @SpringBootTest
 @ActiveProfiles("h2")
 @AutoConfigureMockMvc

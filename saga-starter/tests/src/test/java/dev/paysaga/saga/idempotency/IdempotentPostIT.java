@@ -344,7 +344,6 @@ final class IdempotentPostIT {
     }
 
     @Test
-    @Tag("nightly")
     void thousands_of_mutated_requests_never_get_a_server_error() throws Exception {
         sendMutated(5_000);
     }

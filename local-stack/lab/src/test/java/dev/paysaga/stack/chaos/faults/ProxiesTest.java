@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProxiesTest {
@@ -20,6 +21,7 @@ class ProxiesTest {
 
     /** Waits must keep their length: otherwise idle threads use all processors, which is another fault than a wrong clock. */
     @Test
+    @Tag("chaos")
     void a_changed_clock_changes_the_time_but_not_the_length_of_waits() throws Exception {
         try (var proxies = new Proxies(Ports.from(Map.of()))) {
             assumeTrue(proxies.hasClocks(), "libfaketime is not installed");

@@ -22,7 +22,6 @@ import org.apache.avro.SchemaBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -60,7 +59,6 @@ final class LostRegistryIT {
     }
 
     @Test
-    @Tag("nightly")
     void a_running_service_restores_all_versions_of_its_schemas_with_their_ids() throws Exception {
         registry.register("invoices", INVOICE);
         Schema earlier = SchemaBuilder.record(Counted.SCHEMA$.getFullName())
@@ -130,7 +128,6 @@ final class LostRegistryIT {
     }
 
     @Test
-    @Tag("nightly")
     void a_service_adopts_a_registry_with_other_ids_only_after_its_stored_ids_are_deleted() throws Exception {
         started(consumer()).close();
         registry.empty();
