@@ -71,7 +71,7 @@
     </build>
     <profiles>
         <profile>
-            <!-- ./paysaga leaves these out. -Dquick does not: they affect the versions of other libraries, and images need the tested ones. -->
+            <!-- ./paysaga neither builds nor downloads these. -->
             <id>test-libraries</id>
             <activation>
                 <property>
