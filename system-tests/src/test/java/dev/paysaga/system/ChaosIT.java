@@ -8,11 +8,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Runs last and alone, because chaos on an overloaded machine is inconclusive. */
+/** Runs last and stops the shared stack, because chaos on an overloaded machine is inconclusive. */
 @Order(Integer.MAX_VALUE)
-@ResourceLock(SecondLane.LOCK)
 class ChaosIT {
 
     private static final CommandLine PAYSAGA =
@@ -31,7 +29,7 @@ class ChaosIT {
     }
 
     @Test
-    @Tag("gate")
+    @Tag("flows")
     void each_service_is_killed_at_each_point_of_each_step() {
         CommandLine.Result steps = PAYSAGA.run("chaos", "steps");
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The class archives of the images. A failed training does not fail the build, so only this test notices one. */
-@SecondLane
 @ExtendWith(DockerEngine.class)
 @Tag("containers")
 final class ClassArchiveImageIT {

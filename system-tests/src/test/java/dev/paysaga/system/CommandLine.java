@@ -37,16 +37,13 @@ final class CommandLine {
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT));
 
-    /** For a loaded machine: the longest command, ten minutes of chaos, takes fifteen. */
+    /** Twice what the longest chaos run takes on a loaded machine. */
     private static final int MINUTES = 30;
 
     static {
         // The tests stop servers on purpose, and Kafka's clients would log each lost connection.
         Logger.getLogger("").setLevel(Level.OFF);
     }
-
-    /** Whether the shared folder has this build's programs and class archives, so that no stack writes there any more. */
-    private static volatile boolean archivesAreShared;
 
     private final Path state;
     private final Map<String, String> environment = new HashMap<>();
@@ -123,23 +120,6 @@ final class CommandLine {
             throw new UncheckedIOException(e);
         }
         return this;
-    }
-
-    /** For the second lane, which may only read the shared folder: two stacks that fill it at once would replace each other's files. */
-    CommandLine readingSharedClasses() {
-        if (archivesAreShared) {
-            return sharingClasses();
-        }
-        if (Files.isSymbolicLink(state.resolve("apps"))) {
-            Layout.delete(state.resolve("apps"));
-        }
-        return this;
-    }
-
-    /** Stops a stack that is {@linkplain #sharingClasses sharing classes} gracefully, so that its processes write their archives. */
-    void stopAndShareArchives() {
-        succeed("down");
-        archivesAreShared = true;
     }
 
     /** Runs the command of the unpacked release instead, with a Java runtime that has no compiler. */

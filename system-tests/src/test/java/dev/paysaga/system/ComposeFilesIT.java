@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Single containers of {@code docker-compose.yml}, from a clone whose files only their owner can read, as with umask 077. */
-@SecondLane
 @ExtendWith(DockerEngine.class)
 @Tag("containers")
 final class ComposeFilesIT {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The system in containers, started with {@code docker compose up}. Skipped without a Docker engine. */
-@SecondLane
 @ExtendWith(DockerEngine.class)
 final class ComposeIT {
 

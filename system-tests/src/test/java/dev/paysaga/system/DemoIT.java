@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("chaos")
-@SecondLane
 class DemoIT {
 
     /** Runs the release; the other tests run the checkout. */

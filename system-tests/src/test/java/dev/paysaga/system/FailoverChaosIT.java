@@ -18,9 +18,9 @@ class FailoverChaosIT {
 
         CommandLine.Result chaos = paysaga.run("chaos", "--standbys", mode, "--minutes", "7", "--rate", "5");
 
-        assertThat(chaos.output()).contains("**clean**", "| lost | 0 |", "| doubled | 0 |");
+        assertThat(chaos.output().replaceAll(" +", " ")).contains("\nCLEAN: ", "\n lost 0\n", "\n doubled 0\n");
         Databases.ALL.forEach(
-                service -> assertThat(chaos.output()).containsPattern("failovers of " + service + "-db \\| [1-9]"));
+                service -> assertThat(chaos.output()).containsPattern("failovers of " + service + "-db +[1-9]"));
         assertThat(chaos.code()).isZero();
     }
 }

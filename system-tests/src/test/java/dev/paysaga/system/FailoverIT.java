@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Promotes asynchronous standbys that lack commits whose events are already published. Each test has its own merchant. */
-@SecondLane
 @Tag("failover")
 class FailoverIT {
 
@@ -33,7 +32,7 @@ class FailoverIT {
 
     /** Orders wait for a failover or for the broker, and must not time out. */
     private static final CommandLine PAYSAGA =
-            new CommandLine("failover").readingSharedClasses().with("ORDER_DEADLINES_UNCONFIRMED", "10m");
+            new CommandLine("failover").sharingClasses().with("ORDER_DEADLINES_UNCONFIRMED", "10m");
 
     private final Stack stack = PAYSAGA.stack();
     private final Services services = new Services(stack);

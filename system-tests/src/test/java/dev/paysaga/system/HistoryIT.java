@@ -30,7 +30,7 @@ final class HistoryIT {
 
     @AfterAll
     static void down() {
-        PAYSAGA.stopAndShareArchives();
+        PAYSAGA.succeed("down");
     }
 
     @Test

@@ -65,7 +65,6 @@ import tools.jackson.databind.json.JsonMapper;
  * The current services with the databases of each release: see the READMEs under {@code src/test/resources/data}. A release inherits the
  * tests of the features that its data has, so none is skipped.
  */
-@SecondLane
 final class ReleasedDataIT {
 
     /** After the retention of the topics, so that missing events are no difference. */
@@ -83,7 +82,7 @@ final class ReleasedDataIT {
     private record Arrival(String body, Headers headers) {}
 
     @Nested
-    @Tag("gate")
+    @Tag("rules")
     final class Release010 extends WithOrders {
         Release010() {
             super("0.1.0");
@@ -165,7 +164,7 @@ final class ReleasedDataIT {
 
     /** The expected values are those that the release itself returns. */
     @Nested
-    @Tag("gate")
+    @Tag("rules")
     final class Release060 extends WithCardsAndStatements {
         Release060() {
             super("0.6.0");

@@ -47,8 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>The consumer groups start after all recorded events. So an unfinished order continues only if its service resumes at the position
  * that the release stored in the database.
  */
-@SecondLane
-@Tag("gate")
+@Tag("rules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ReleasedOrdersIT {

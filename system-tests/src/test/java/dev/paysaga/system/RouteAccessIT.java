@@ -41,7 +41,6 @@ import tools.jackson.databind.json.JsonMapper;
  * The approval limit is 0, so nothing may move money.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SecondLane
 class RouteAccessIT {
 
     private static final String MONEY = "ops:money";

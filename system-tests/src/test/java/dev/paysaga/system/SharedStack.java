@@ -43,7 +43,7 @@ final class SharedStack implements BeforeAllCallback {
                 .getStore(ExtensionContext.Namespace.GLOBAL)
                 .computeIfAbsent(SharedStack.class, key -> prepare());
         // Also restarts processes that a failed test left dead.
-        PAYSAGA.succeed("up");
+        PAYSAGA.succeed("up", "--no-archiving");
     }
 
     private static AutoCloseable prepare() {

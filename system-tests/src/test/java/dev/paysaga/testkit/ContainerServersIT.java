@@ -3,7 +3,6 @@ package dev.paysaga.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.system.DockerEngine;
-import dev.paysaga.system.SecondLane;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Covers the testkit's containers in builds whose other tests use embedded servers. */
-@SecondLane
 @ExtendWith(DockerEngine.class)
 @Tag("containers")
 final class ContainerServersIT {

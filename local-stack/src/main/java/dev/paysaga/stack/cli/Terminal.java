@@ -1,7 +1,5 @@
 package dev.paysaga.stack.cli;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
@@ -9,8 +7,7 @@ import java.nio.charset.StandardCharsets;
 public final class Terminal {
 
     /** Standard output, always in UTF-8; {@code System.out} takes the encoding of the locale. */
-    public static final PrintStream OUT =
-            new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    public static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
     private Terminal() {}
 

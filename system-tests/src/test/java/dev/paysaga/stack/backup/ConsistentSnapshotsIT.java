@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.Sql;
-import dev.paysaga.system.SecondLane;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import java.lang.reflect.Proxy;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Here, because the command line's module has no PostgreSQL for tests. */
-@SecondLane
 @Tag("failover")
 final class ConsistentSnapshotsIT {
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.system.Release;
 import dev.paysaga.system.Repository;
-import dev.paysaga.system.SecondLane;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Code that was written for a release's {@link PublicApi} links and compiles with this build. japicmp compares the jars. */
-@SecondLane
 final class PublicApiIT {
 
     /** The modules that have types of the public API. */
@@ -53,7 +51,7 @@ final class PublicApiIT {
             "dev.paysaga.saga.parking.Rehandler: METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE",
             "dev.paysaga.saga.inbox.Reactor: METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE");
 
-    @Tag("gate")
+    @Tag("rules")
     @Test
     void this_build_is_compatible_with_the_last_release() throws IOException {
         assertCompatibleWith(Release.all().getLast(), Set.of());
@@ -70,7 +68,7 @@ final class PublicApiIT {
         return Release.all().subList(0, Release.all().size() - 1);
     }
 
-    @Tag("gate")
+    @Tag("rules")
     @Test
     void the_compared_modules_have_the_whole_public_api() throws IOException {
         Set<String> compared = PublicApi.of(jars(Repository.ROOT)).typeNames();
