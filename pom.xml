@@ -104,7 +104,7 @@
         <!-- For JVMs that run for seconds: the optimizing compiler would cost more than it saves. -->
         <short-lived.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</short-lived.jvm>
         <!-- Arguments of the JVMs that run tests; a module can use only a part of them or add its own. -->
-        <test.agents>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.agents>
+        <test.agents>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.agents>
         <!-- Verifying the libraries' bytecode slows each Spring context's start. The containers of the system tests still verify it. -->
         <test.jvm>${test.agents} ${short-lived.jvm} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
         <!-- The tests that run, as JUnit tag expressions. These values are those of a plain "mvn verify". -->

@@ -10,6 +10,11 @@
     <artifactId>paysaga-registry-client</artifactId>
     <description>Confluent's own schema registry client, taken from the one place on Maven Central that carries it and moved back to its own packages. No code of ours.</description>
 
+    <properties>
+        <!-- A second build would otherwise shade the shaded jar. -->
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.apache.flink</groupId>
