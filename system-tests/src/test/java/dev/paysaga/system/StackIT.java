@@ -273,6 +273,18 @@ class StackIT {
     }
 
     @Test
+    void the_relay_continues_after_a_graceful_restart_of_postgresql() {
+        String before = pids(status()).get("order");
+        WalletOrders orders = new WalletOrders(stack).place(10);
+
+        stack.stop("order-db");
+        stack.start("order-db");
+
+        orders.place(10).assertPaid().assertSentInOrder();
+        assertThat(pids(status())).containsEntry("order", before);
+    }
+
+    @Test
     void services_work_without_the_registry_or_wait_for_it_if_they_have_no_schemas() {
         var orders = new WalletOrders(stack);
         // Afterwards all consumers have loaded the schemas.
