@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -48,6 +49,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "paysaga.webhooks.sending=false",
             "paysaga.webhooks.allow=127.0.0.0/8"
         })
+@Tag("chaos")
 class WebhookCrashIT {
 
     private static final int ORDERS = 20;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * Two replicas as processes: equal requests at both at once, and one of them killed or paused while it holds an Idempotency-Key.
  * A table lock stops a request at the intended moment.
  */
+@Tag("chaos")
 final class TwoReplicasIT {
 
     /** Long enough for a slow request on a loaded machine. */

@@ -9,13 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.maven.model.building.ModelBuildingException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** No test is left out, and a tag alone admits none to the gate. */
+/** No test is left out, and the gate has a closed list. */
 @Tag("rules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SuitesTest {
@@ -65,12 +66,13 @@ final class SuitesTest {
     }
 
     @Test
-    void the_classes_that_a_tag_admits_to_the_gate_are_those_of_its_list() throws IOException {
+    void the_gate_runs_only_unit_tests_and_the_classes_of_its_list() throws IOException {
         List<String> gate = List.of("smoke", "rules", "services", "flows");
 
         assertThat(tests.stream()
-                        .flatMap(test ->
-                                test.tags().stream().filter(gate::contains).map(tag -> tag + " " + test.type()))
+                        .flatMap(test -> Stream.concat(test.tags().stream(), selecting(test).stream())
+                                .filter(gate::contains)
+                                .map(name -> name + " " + test.type()))
                         .distinct())
                 .as("see \"The gate\" in docs/development.md")
                 .containsExactlyInAnyOrderElementsOf(find(".ci/admitted.txt", "(?m)^(\\w+ \\w+)"));
