@@ -47,6 +47,8 @@
                             <nullSafeAnnotationNullable>jakarta.annotation.Nullable</nullSafeAnnotationNullable>
                             <nullSafeAnnotationNotNull>jakarta.annotation.Nonnull</nullSafeAnnotationNotNull>
                             <imports>
+                                <import>${project.basedir}/src/main/avro/CaptureLine.avsc</import>
+                                <import>${project.basedir}/src/main/avro/RefusedChange.avsc</import>
                                 <import>${project.basedir}/src/main/avro/OrderLine.avsc</import>
                                 <import>${project.basedir}/src/main/avro/OrderPayment.avsc</import>
                                 <import>${project.basedir}/src/main/avro/PayerBalance.avsc</import>

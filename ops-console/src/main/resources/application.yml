@@ -38,6 +38,8 @@ management:
   endpoint.health.show-details: always
 
 saga:
+  admission:
+    other-senders: park-unless-upgraded
   web:
     refuse-unknown-parameters: true
     times-with-microseconds: true

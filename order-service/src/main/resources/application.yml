@@ -26,6 +26,9 @@ management:
   endpoint.health.show-details: always
 
 saga:
+  admission:
+    other-senders: park-unless-upgraded
+    unknown-types: park
   web:
     refuse-unknown-parameters: true
     times-with-microseconds: true

@@ -208,7 +208,7 @@ class AccountServiceIT {
                 CloudEventHeaders.TYPE,
                 event.getSchema().getFullName(),
                 CloudEventHeaders.SOURCE,
-                "test",
+                new PaymentSaga().senderOf(route.topic()).orElse("test"),
                 CloudEventHeaders.SPEC_VERSION,
                 CloudEventHeaders.SPEC_VERSION_1_0);
         headers.forEach((name, value) -> message.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));

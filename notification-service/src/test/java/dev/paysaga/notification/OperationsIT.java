@@ -46,7 +46,9 @@ class OperationsIT extends OperationsContract {
 
     @Override
     protected ConsumerRecord<byte[], byte[]> impossible(UUID key) {
-        return new ConsumerRecord<>(
+        var broken = new ConsumerRecord<>(
                 "order.events", 0, 4711, key.toString().getBytes(StandardCharsets.UTF_8), new byte[] {9});
+        broken.headers().add("ce_source", "/paysaga/order".getBytes(StandardCharsets.UTF_8));
+        return broken;
     }
 }

@@ -13,6 +13,7 @@ import dev.paysaga.order.domain.Reactions;
 import dev.paysaga.order.domain.Reference;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.domain.WorkOrderReactions;
+import dev.paysaga.order.domain.request.ChangeRequest;
 import dev.paysaga.order.domain.request.OrderRequest;
 import dev.paysaga.order.domain.request.Validation.Invalid;
 import dev.paysaga.order.domain.request.Validation.Valid;
@@ -41,18 +42,21 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
     private final OrderWriter writer;
     private final OrderRecovery recovery;
     private final OrderValidator validator;
+    private final RequestedChanges changes;
 
     OrderParticipant(
             OrderStore store,
             OrderWriter writer,
             OrderRecovery recovery,
             OrderValidator validator,
+            RequestedChanges changes,
             EventCatalog catalog) {
         super(Reactions.HANDLERS, catalog, store::roundTrip);
         this.store = store;
         this.writer = writer;
         this.recovery = recovery;
         this.validator = validator;
+        this.changes = changes;
     }
 
     @Override
@@ -60,7 +64,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
         return Set.of(OrderWorkOrders.STUCK);
     }
 
-    /** {@link JsonOrders} turns invalid JSON into an OrderRejected, because it may not fit into an OrderRequested. */
+    /** {@link JsonRequests} turns invalid JSON into an OrderRejected, because it may not fit into the request's Avro record. */
     @Override
     public boolean concerns(SpecificRecord event) {
         return event instanceof OrderRejected || super.concerns(event);
@@ -85,25 +89,34 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
                     orders.add(e.getOrderId());
                     workOrders.add(e.getWorkOrderId());
                 }
+                case SpecificRecord e
+                when ChangeRequest.isOne(e) -> {
+                    if (ChangeRequest.validate(e) instanceof Valid<ChangeRequest>(ChangeRequest change)) {
+                        Optional.ofNullable(change.orderId()).ifPresent(orders::add);
+                        Optional.ofNullable(change.number()).ifPresent(numbers::add);
+                    }
+                }
                 default -> orders.add(PaymentSaga.orderId(event));
             }
         }
         return store.lock(orders, numbers, references, workOrders, trip);
     }
 
+    /** The events of orders are published when those are written, so that they keep their order with those of requests. */
     @Override
     public List<SpecificRecord> react(ReceivedEvent event, LockedOrders orders) {
         return switch (event.body()) {
             case OrderRequested requested -> request(requested, event, orders);
             case OrderRejected rejected -> List.of(rejected);
             case ResolveWorkOrder command -> resolve(event, command, orders);
+            case SpecificRecord change when ChangeRequest.isOne(change) -> changes.react(event, orders);
             default -> {
                 Order now = order(event.body(), orders);
                 Decision decision = Reactions.on(event.body(), now);
-                orders.record(event.id(), event.cause(), decision);
+                orders.recordAndPublish(event.id(), event.cause(), decision, event.traceparent());
                 // Also if nothing has changed: a recovery restores the outcome of one order, but does not act on it.
                 Attempts.dequeueBehind(decision.order(), orders, event.cause());
-                yield decision.events();
+                yield List.of();
             }
         };
     }

@@ -10,9 +10,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of order-service, prefix {@code order}.
  *
  * @param deadlines how long an order may wait
+ * @param requests what the topic order.requests takes
  */
 @ConfigurationProperties("order")
-public record OrderProperties(@DefaultValue Deadlines deadlines) {
+public record OrderProperties(
+        @DefaultValue Deadlines deadlines, @DefaultValue Requests requests) {
+
+    /**
+     * What the topic order.requests takes besides new orders.
+     *
+     * @param changes Whether it takes cancellations, captures and refunds. Each of its producers can then refund any merchant's orders, without an approval.
+     */
+    public record Requests(@DefaultValue("false") boolean changes) {}
 
     /**
      * How long an order may stay in a state, counted from entering it, by the database's clock. The time counts again after this

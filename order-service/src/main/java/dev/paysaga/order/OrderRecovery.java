@@ -16,6 +16,7 @@ import dev.paysaga.order.domain.RestoredOrder;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
+import dev.paysaga.order.store.RestoredRefusals;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.outbox.Outbox;
@@ -49,18 +50,21 @@ final class OrderRecovery implements StateRecovery {
     private final OrderWorkOrders workOrders;
     private final Outbox outbox;
     private final RecoveryWorkOrders unrecovered;
+    private final RestoredRefusals refusals;
 
     OrderRecovery(
             TransactionOperations transaction,
             OrderStore store,
             OrderWorkOrders workOrders,
             Outbox outbox,
-            RecoveryWorkOrders unrecovered) {
+            RecoveryWorkOrders unrecovered,
+            RestoredRefusals refusals) {
         this.transaction = transaction;
         this.store = store;
         this.workOrders = workOrders;
         this.outbox = outbox;
         this.unrecovered = unrecovered;
+        this.refusals = refusals;
     }
 
     @Override
@@ -73,6 +77,11 @@ final class OrderRecovery implements StateRecovery {
             }
         });
         Integer count = transaction.execute(status -> {
+            refusals.add(events.values().stream()
+                    .flatMap(List::stream)
+                    .filter(event -> event.body() instanceof OrderRejected rejected && rejected.getChange() != null)
+                    .map(PublishedEvent::cause)
+                    .toList());
             var duplicates = new HashMap<UUID, Order>();
             Set<UUID> placed = place(byOrder, duplicates);
             LockedOrders followed = store.lock(byOrder.keySet(), List.of(), List.of());

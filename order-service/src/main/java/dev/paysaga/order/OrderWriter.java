@@ -26,7 +26,7 @@ final class OrderWriter {
     }
 
     /**
-     * Writes the changed orders, the first events of new orders and the work orders that were resolved. The caller appends all
+     * Writes the changed orders, the events that were recorded with them and the work orders that were resolved. The caller appends all
      * other events to the outbox.
      */
     void save(LockedOrders orders) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.events.PaymentDeclined;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.PaymentVoided;
 import dev.paysaga.events.Topics;
 import dev.paysaga.saga.inbox.InboxProcessor;
@@ -116,6 +117,9 @@ class EventTypesIT extends OrderTestBase {
 
     private void receive(String topic, String header, @Nullable String text, byte[] value) {
         var record = new ConsumerRecord<>(topic, partition, offset++, merchant.getBytes(UTF_8), value);
+        new PaymentSaga()
+                .senderOf(topic)
+                .ifPresent(sender -> record.headers().add(CloudEventHeaders.SOURCE, sender.getBytes(UTF_8)));
         if (text != null) {
             record.headers().add(header, text.getBytes(UTF_8));
         }

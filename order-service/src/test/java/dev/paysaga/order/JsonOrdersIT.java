@@ -30,7 +30,7 @@ class JsonOrdersIT extends OrderTestBase {
     private ConfluentWire wire;
 
     @Autowired
-    private JsonOrders decoder;
+    private JsonRequests decoder;
 
     private long offset = ThreadLocalRandom.current().nextLong(1L << 50);
 

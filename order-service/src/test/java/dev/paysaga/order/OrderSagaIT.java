@@ -168,7 +168,7 @@ class OrderSagaIT {
                         CloudEventHeaders.TYPE,
                         event.getSchema().getFullName(),
                         CloudEventHeaders.SOURCE,
-                        "test",
+                        new PaymentSaga().senderOf(route.topic()).orElse("test"),
                         CloudEventHeaders.SPEC_VERSION,
                         CloudEventHeaders.SPEC_VERSION_1_0)
                 .forEach((name, value) -> sent.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));

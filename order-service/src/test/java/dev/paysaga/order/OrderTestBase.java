@@ -52,7 +52,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-        properties = {"saga.consumer.enabled=false", "order.deadlines.poll=50ms", "order.deadlines.unanswered=1h"})
+        properties = {
+            "saga.consumer.enabled=false",
+            "order.requests.changes=true",
+            "order.deadlines.poll=50ms",
+            "order.deadlines.unanswered=1h"
+        })
 public abstract class OrderTestBase {
 
     /** For a loaded machine; the awaited changes usually take milliseconds. */
@@ -132,6 +137,11 @@ public abstract class OrderTestBase {
             var answers = new ArrayList<String>();
             for (ReceivedEvent event : received) {
                 participant.react(event, orders).forEach(answer -> answers.add(describe(answer)));
+                var own = orders.placements().stream()
+                        .filter(placed -> placed.cause().equals(event.id()))
+                        .toList();
+                own.forEach(placed -> placed.events().forEach(answer -> answers.add(describe(answer))));
+                orders.placements().removeAll(own);
             }
             participant.save(orders);
             return answers;

@@ -16,18 +16,25 @@ import dev.paysaga.wire.Operations;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
-/** The events of the payment saga with their topics and keys. The key is the order id, except for events without an order. */
+/** The events of the payment saga with their topics and keys. The key is the order id, except for requests, their refusals and EventParked. */
 public final class PaymentSaga implements EventCatalog {
 
     /** Header with the merchant an event belongs to. */
     public static final String MERCHANT_HEADER = "paysaga_merchant_id";
 
     private static final Map<String, List<Schema>> SCHEMAS = Map.of(
-            ORDER_REQUESTS, List.of(OrderRequested.getClassSchema()),
+            ORDER_REQUESTS,
+                    List.of(
+                            OrderRequested.getClassSchema(),
+                            CancelOrder.getClassSchema(),
+                            CaptureOrder.getClassSchema(),
+                            RefundOrder.getClassSchema()),
             ORDER_EVENTS,
                     List.of(
                             OrderRejected.getClassSchema(),
@@ -104,7 +111,10 @@ public final class PaymentSaga implements EventCatalog {
         String topic = topicOf(event.getSchema().getFullName());
         return switch (event) {
             case OrderRequested e -> orderNumber(topic, e.getMerchantId(), e.getOutTradeNo());
-            case OrderRejected e -> orderNumber(topic, e.getMerchantId(), e.getOutTradeNo());
+            case OrderRejected e -> orderNumber(topic, e.getMerchantId(), subject(e));
+            case CancelOrder e -> change(e.getMerchantId(), e.getOutTradeNo(), e.getOrderId());
+            case CaptureOrder e -> change(e.getMerchantId(), e.getOutTradeNo(), e.getOrderId());
+            case RefundOrder e -> change(e.getMerchantId(), e.getOutTradeNo(), e.getOrderId());
             case EventParked e ->
                 new EventRoute(topic, "parked-event", e.getParkedEventId().toString(), Map.of());
             default ->
@@ -132,6 +142,37 @@ public final class PaymentSaga implements EventCatalog {
     }
 
     @Override
+    public Optional<String> senderOf(String topic) {
+        return Optional.ofNullable(
+                switch (topic) {
+                    case ORDER_EVENTS, ORDER_COMPENSATIONS -> "/paysaga/order";
+                    case INVENTORY_EVENTS, INVENTORY_COMPENSATIONS -> "/paysaga/inventory";
+                    case ACCOUNT_EVENTS, ACCOUNT_COMPENSATIONS -> "/paysaga/account";
+                    default -> null;
+                });
+    }
+
+    @Override
+    public Optional<String> requestInsteadOf(String type) {
+        String request = switch (type) {
+            case "OrderPlaced", "OrderRequested", "StockReserved" -> "To place an order, send OrderRequested";
+            case "CancelOrder",
+                    "OrderCanceled",
+                    "OrderClosed",
+                    "PaymentDeclined",
+                    "PaymentVoided",
+                    "StockRejected",
+                    "StockReleased" -> "To cancel an order, send CancelOrder";
+            case "CaptureOrder", "CaptureRequested", "OrderConfirmed", "PaymentCaptured" ->
+                "To capture an order, send CaptureOrder";
+            case "OrderRefunded", "RefundCompleted", "RefundOrder", "RefundRequested", "StockRestocked" ->
+                "To refund an order, send RefundOrder";
+            default -> "To place or change an order, send OrderRequested, CancelOrder, CaptureOrder or RefundOrder";
+        };
+        return Optional.of(request + " to " + ORDER_REQUESTS);
+    }
+
+    @Override
     public Operations operations() {
         return PaymentOperations.INSTANCE;
     }
@@ -149,6 +190,21 @@ public final class PaymentSaga implements EventCatalog {
     /** The merchant of an event that has one. */
     public static String merchantId(SpecificRecord event) {
         return field(event, "merchantId").toString();
+    }
+
+    /** With the number, it has the key of its OrderRequested, and so cannot overtake that. */
+    private static EventRoute change(String merchantId, @Nullable String outTradeNo, @Nullable UUID orderId) {
+        return orderNumber(ORDER_REQUESTS, merchantId, numberOrId(outTradeNo, orderId));
+    }
+
+    private static String subject(OrderRejected rejected) {
+        return rejected.getChange() instanceof RefusedChange change
+                ? numberOrId(change.getOutTradeNo(), change.getOrderId())
+                : rejected.getOutTradeNo();
+    }
+
+    private static String numberOrId(@Nullable String outTradeNo, @Nullable Object orderId) {
+        return outTradeNo != null ? outTradeNo : orderId == null ? "" : orderId.toString();
     }
 
     private static EventRoute orderNumber(String topic, String merchantId, String outTradeNo) {

@@ -3,7 +3,7 @@ package dev.paysaga.events;
 /** The Kafka topics. Forward and compensating events have separate topics, so that neither can delay the other. */
 public final class Topics {
 
-    /** Orders requested by other systems. They need an access right for this topic. */
+    /** Orders, cancellations, captures and refunds that other systems request. They need an access right for this topic. */
     public static final String ORDER_REQUESTS = "order.requests";
 
     public static final String ORDER_EVENTS = "order.events";

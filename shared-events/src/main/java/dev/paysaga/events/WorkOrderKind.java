@@ -55,7 +55,8 @@ public enum WorkOrderKind {
     EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF),
     PROVIDER_KEY_REJECTED("console", "The provider rejects a merchant's key, so its card payments fail", WRITE_OFF),
     API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF),
-    PAID_TWICE("order", "A reference may have been paid twice", WRITE_OFF);
+    PAID_TWICE("order", "A reference may have been paid twice", WRITE_OFF),
+    OTHER_SENDER("console", "Another program writes to a service's topic, and its events are applied", WRITE_OFF);
 
     private final @Nullable String service;
     private final String meaning;

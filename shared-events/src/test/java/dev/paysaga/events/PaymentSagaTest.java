@@ -34,6 +34,10 @@ final class PaymentSagaTest {
         if (event instanceof EventParked) {
             assertThat(route.aggregateId()).isEqualTo(SOME_ID.toString());
             assertThat(route.headers()).isEmpty();
+        } else if (event instanceof CancelOrder || event instanceof CaptureOrder || event instanceof RefundOrder) {
+            assertThat(route.aggregateId()).isEqualTo("merchantId/" + SOME_ID);
+            event.put(event.getSchema().getField("outTradeNo").pos(), "outTradeNo");
+            assertThat(saga.route(event)).isEqualTo(saga.route(example(OrderRequested.getClassSchema())));
         } else {
             boolean isOfAnOrder = event.getSchema().getField("orderId") != null && !(event instanceof OrderRejected);
             assertThat(route.aggregateId()).isEqualTo(isOfAnOrder ? SOME_ID.toString() : "merchantId/outTradeNo");

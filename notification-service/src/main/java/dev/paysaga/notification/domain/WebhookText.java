@@ -37,6 +37,7 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
             WorkOrderKind.BACKUP_FAILING,
             WorkOrderKind.DISK_LOW,
             WorkOrderKind.PROVIDER_KEY_REJECTED,
+            WorkOrderKind.OTHER_SENDER,
             WorkOrderKind.API_KEY_EXPIRING);
 
     /** An order number that no chat tool reads as markup or as a link. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,8 +54,12 @@ final class EventCheck {
         this.now = now;
         this.findings = findings;
         // Partitions are read in any order, and a copy can be in another partition than its original.
-        published.stream().filter(before::contained).forEach(this::add);
-        published.stream().filter(event -> !before.contained(event)).forEach(this::add);
+        // Another sender's copy never counts as the original.
+        published.stream()
+                .sorted(Comparator.comparing(
+                                (PublishedEvent event) -> event.service().isEmpty())
+                        .thenComparing(event -> !before.contained(event)))
+                .forEach(this::add);
     }
 
     private void add(PublishedEvent event) {
@@ -149,7 +154,9 @@ final class EventCheck {
     }
 
     private void heard(String service, StatementRows.InboxRow event) {
-        if (!PublishedEvent.PUBLIC_TOPICS.contains(event.topic())
+        // A skipped record had no effect, and may have had no event id.
+        if (!event.skipped()
+                && !PublishedEvent.PUBLIC_TOPICS.contains(event.topic())
                 && !published.containsKey(event.id())
                 && isRecent(event.at())) {
             differ(

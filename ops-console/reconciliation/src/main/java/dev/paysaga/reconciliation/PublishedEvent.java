@@ -50,11 +50,11 @@ public record PublishedEvent(
         }
     }
 
-    /** The service that published it, such as {@code order}; empty for other systems and in public topics. */
+    /** The service that published it, such as {@code order}; empty for other systems, in public topics, and in the topic of another service. */
     public String service() {
-        return source.startsWith(OWN_SOURCES) && !PUBLIC_TOPICS.contains(topic())
-                ? source.substring(OWN_SOURCES.length())
-                : "";
+        String service = source.startsWith(OWN_SOURCES) ? source.substring(OWN_SOURCES.length()) : "";
+        boolean own = topic().startsWith(service + ".") || topic().equals("ops.events");
+        return own && !PUBLIC_TOPICS.contains(topic()) ? service : "";
     }
 
     public String topic() {

@@ -94,7 +94,7 @@ final class StatementRows {
     record OutboxRow(UUID id, String service, String topic, String type, String key, Instant at, boolean relayed) {}
 
     /** An inbox row. */
-    record InboxRow(UUID id, String topic, Instant at) {}
+    record InboxRow(UUID id, String topic, Instant at, boolean skipped) {}
 
     final Map<UUID, Order> orders = new HashMap<>();
     final List<Refund> refunds = new ArrayList<>();
@@ -225,7 +225,8 @@ final class StatementRows {
                                 new InboxRow(
                                         id(row, "eventId"),
                                         text(row, "topic"),
-                                        Instant.parse(text(row, "receivedAt"))));
+                                        Instant.parse(text(row, "receivedAt")),
+                                        row.path("skipped").asBoolean(false)));
             case "parkedEvents" -> parked(row);
             case "workOrders" -> {
                 waitingForDecision.add(id(row, "aggregateId"));

@@ -40,13 +40,13 @@ public record WorkOrderItem(
                 .replaceAll(old -> Amounts.format(new BigInteger(old.group(1)), old.group(2)));
     }
 
-    /** The id that the console can look up; null for backups, the disk and keys, and for a proposed request that names no order, whose aggregate is only its hash. */
+    /** The id that the console can look up; null for backups, the disk, keys and senders, and for a proposed request that names no order, whose aggregate is only its hash. */
     public @Nullable UUID about() {
         if (subject != null && subject.orderId() != null) {
             return subject.orderId();
         }
         boolean ofServer = switch (WorkOrderKind.of(kind)) {
-            case BACKUP_FAILING, DISK_LOW, PROVIDER_KEY_REJECTED, API_KEY_EXPIRING -> true;
+            case BACKUP_FAILING, DISK_LOW, PROVIDER_KEY_REJECTED, API_KEY_EXPIRING, OTHER_SENDER -> true;
             case null, default -> false;
         };
         return ofServer || isRequest() ? null : aggregateId;

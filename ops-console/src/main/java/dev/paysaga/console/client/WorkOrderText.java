@@ -200,6 +200,11 @@ public record WorkOrderText(
                         kind,
                         "Under API keys, create a new key. Once the shop uses it, revoke the old one, which closes this.",
                         null);
+            case OTHER_SENDER ->
+                general(
+                        kind,
+                        "Have your system's operator follow the details below. Then choose “Accept as is”.",
+                        null);
             case EVENTS_LOST ->
                 general(
                         kind,

@@ -49,8 +49,10 @@ public class Recorders {
     private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
 
     private final RecordingConsumers containers;
+    private final OtherSenders otherSenders;
 
-    Recorders(RecordingConsumers containers) {
+    Recorders(RecordingConsumers containers, OtherSenders otherSenders) {
+        this.otherSenders = otherSenders;
         this.containers = containers;
     }
 
@@ -61,7 +63,7 @@ public class Recorders {
     public void readAgain(Instant since) {
         for (Recorder recorder : recorders) {
             try (var reader = new TopicReader(recorder.settings())) {
-                reader.read(recorder.topics(), since, recorder.action()::onMessage);
+                reader.read(recorder.topics(), since, poll -> recorder.action().onMessage(otherSenders.screen(poll)));
             }
         }
     }
@@ -102,7 +104,7 @@ public class Recorders {
         properties.setMissingTopicsFatal(false);
         properties.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
         idle.computeIfAbsent(group, any -> new IdlePartitions()).watch(properties, poll -> {
-            action.onMessage(poll);
+            action.onMessage(otherSenders.screen(poll));
             if (poll.size() < MAX_POLL_RECORDS) {
                 LockSupport.parkNanos(BETWEEN_POLLS.toNanos());
             }

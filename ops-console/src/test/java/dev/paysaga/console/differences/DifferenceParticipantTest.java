@@ -37,6 +37,7 @@ class DifferenceParticipantTest {
             if (!"console".equals(kind.service())
                     || kind == WorkOrderKind.BACKUP_FAILING
                     || kind == WorkOrderKind.DISK_LOW
+                    || kind == WorkOrderKind.OTHER_SENDER
                     || kind == WorkOrderKind.PROVIDER_KEY_REJECTED
                     || kind == WorkOrderKind.API_KEY_EXPIRING) {
                 continue;

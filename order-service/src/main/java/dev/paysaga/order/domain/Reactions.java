@@ -7,7 +7,9 @@ import static dev.paysaga.order.domain.Ack.STOCK_RELEASED;
 import static dev.paysaga.order.domain.OrderStatus.CREATED;
 import static java.util.Objects.requireNonNull;
 
+import dev.paysaga.events.CancelOrder;
 import dev.paysaga.events.CaptureFailed;
+import dev.paysaga.events.CaptureOrder;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderClosed;
 import dev.paysaga.events.OrderConfirmed;
@@ -27,6 +29,7 @@ import dev.paysaga.events.PaymentReviewed;
 import dev.paysaga.events.PaymentVoided;
 import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RefundFailed;
+import dev.paysaga.events.RefundOrder;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.RefundSuspended;
 import dev.paysaga.events.ResolveWorkOrder;
@@ -124,6 +127,9 @@ public final class Reactions {
             .on(RefundReported.class, ReportedRefunds::completed)
             .on(PaymentBalanceChanged.class, ReportedRefunds::balanceChanged)
             .command(OrderRequested.class)
+            .command(CancelOrder.class)
+            .command(CaptureOrder.class)
+            .command(RefundOrder.class)
             .command(ResolveWorkOrder.class);
 
     private Reactions() {}

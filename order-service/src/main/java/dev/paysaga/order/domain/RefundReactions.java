@@ -86,12 +86,7 @@ public final class RefundReactions {
         }
         var before = now.refund(terms.refundNo());
         if (before.isPresent()) {
-            return before.get().isRepeatedBy(terms)
-                    ? new Outcome.Repeated(now)
-                    : new Outcome.Refused(
-                            Refusal.REFUND_NO_CONFLICT,
-                            "Refund number " + terms.refundNo() + " is taken by another refund of order "
-                                    + now.orderId() + ". Use a new refundNo for a new refund.");
+            return before.get().isRepeatedBy(terms) ? new Outcome.Repeated(now) : numberTaken(terms, now);
         }
         if (!now.status().isPaid()) {
             return new Outcome.Refused(
@@ -145,6 +140,13 @@ public final class RefundReactions {
                         : Long.valueOf(Math.min(alreadyReturned, now.charged()) + terms.amount()),
                 byOperator);
         return new Outcome.Accepted(Decision.of(now.with(refund), requestOf(refund, now)));
+    }
+
+    static Outcome.Refused numberTaken(RefundTerms terms, Order now) {
+        return new Outcome.Refused(
+                Refusal.REFUND_NO_CONFLICT,
+                "Refund number " + terms.refundNo() + " is taken by another refund of order " + now.orderId()
+                        + ". Use a new refundNo for a new refund.");
     }
 
     static Decision completed(RefundCompleted event, Order now) {

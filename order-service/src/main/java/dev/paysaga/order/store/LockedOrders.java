@@ -129,7 +129,7 @@ public final class LockedOrders {
         placements.add(new Announcement(order.orderId(), decision.events(), traceparent));
     }
 
-    /** Records a decision that another order has led to. Its events are published with those of new orders. */
+    /** Records a decision. Its events are published with those of new orders, in the order of these calls. */
     public void recordAndPublish(UUID causeId, Cause cause, Decision decision, @Nullable String traceparent) {
         record(causeId, cause, decision);
         placements.add(new Announcement(causeId, decision.events(), traceparent));
@@ -217,7 +217,7 @@ public final class LockedOrders {
         return resolutions;
     }
 
-    /** The events of the new orders, and of the decisions that other orders have led to. */
+    /** The events of the new orders, and of {@link #recordAndPublish}. */
     public List<Announcement> placements() {
         return placements;
     }

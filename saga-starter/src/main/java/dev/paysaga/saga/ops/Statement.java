@@ -64,8 +64,9 @@ final class Statement {
                      where o.id >= :fromEvent and o.id < :toEvent
                     """),
             new StatementSection("inbox", """
-                    select event_id, topic, consumer, received_at
-                      from inbox
+                    select event_id, topic, consumer, received_at,
+                           exists (select from parked_events p where p.event_id = i.event_id and p.status = 'SKIPPED') as skipped
+                      from inbox i
                      where event_id >= :fromEvent and event_id < :toEvent
                     """),
             new StatementSection("parkedEvents", """

@@ -42,6 +42,9 @@ public final class Records {
                 route.aggregateId().getBytes(StandardCharsets.UTF_8),
                 wire.encode(route.topic(), event));
         received.headers().add(CloudEventHeaders.ID, id.toString().getBytes(StandardCharsets.UTF_8));
+        catalog.senderOf(route.topic())
+                .ifPresent(sender ->
+                        received.headers().add(CloudEventHeaders.SOURCE, sender.getBytes(StandardCharsets.UTF_8)));
         route.headers().forEach((name, value) -> received.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
         return received;
     }

@@ -2,6 +2,7 @@ package dev.paysaga.wire;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 
@@ -29,6 +30,20 @@ public interface EventCatalog {
      */
     default boolean isOpen(String topic) {
         return false;
+    }
+
+    /** The {@code ce_source} of the one service that publishes to this topic; empty if there is no such service. */
+    default Optional<String> senderOf(String topic) {
+        return Optional.empty();
+    }
+
+    /**
+     * Advice for a producer that has written to the topic of {@linkplain #senderOf another sender}: a sentence without its period.
+     *
+     * @param type the simple name of its event; empty if that is unknown
+     */
+    default Optional<String> requestInsteadOf(String type) {
+        return Optional.empty();
     }
 
     /** The topic of a type of event. Only lists of handlers need this method. */

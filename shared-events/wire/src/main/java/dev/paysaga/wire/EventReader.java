@@ -18,16 +18,18 @@ final class EventReader {
     private final Schema writersSchema;
     private final int schemaId;
 
-    /** One for each thread, because Avro's readers are not thread-safe. They are kept because they prepare the schema once. */
-    private final ThreadLocal<SpecificDatumReader<SpecificRecord>> reader;
+    /** One for each thread, because Avro's readers are not thread-safe. They are kept because they prepare the schema once. Null without a class. */
+    private final @Nullable ThreadLocal<SpecificDatumReader<SpecificRecord>> reader;
 
-    private EventReader(int schemaId, Schema writersSchema, Schema readersSchema) {
+    private EventReader(int schemaId, Schema writersSchema, @Nullable Schema readersSchema) {
         this.schemaId = schemaId;
         this.writersSchema = writersSchema;
-        this.reader = ThreadLocal.withInitial(() -> new SpecificDatumReader<>(writersSchema, readersSchema));
+        this.reader = readersSchema == null
+                ? null
+                : ThreadLocal.withInitial(() -> new SpecificDatumReader<>(writersSchema, readersSchema));
     }
 
-    /** @throws UndecodableEvent if no generated class has the name of this schema */
+    /** @throws UndecodableEvent if the schema is no record */
     static EventReader of(int schemaId, Schema writersSchema) {
         return new EventReader(schemaId, writersSchema, readersSchema(writersSchema));
     }
@@ -42,6 +44,10 @@ final class EventReader {
             throw new UndecodableEvent("the header " + CloudEventHeaders.TYPE + " names " + type + ", but schema id "
                     + schemaId + " means " + writersSchema.getFullName()
                     + ": check the producer, and whether the schema registry has lost its schemas");
+        }
+        if (reader == null) {
+            String name = writersSchema.getFullName();
+            throw new UndecodableEvent(name + " is no class of events here", null, name);
         }
         BinaryDecoder decoder = DecoderFactory.get()
                 .binaryDecoder(
@@ -63,7 +69,7 @@ final class EventReader {
         return event;
     }
 
-    private static Schema readersSchema(Schema writersSchema) {
+    private static @Nullable Schema readersSchema(Schema writersSchema) {
         if (writersSchema.getType() != Schema.Type.RECORD) {
             throw new UndecodableEvent("an event is a record, but schema " + writersSchema + " is none");
         }
@@ -75,6 +81,6 @@ final class EventReader {
         } catch (SecurityException | AvroRuntimeException e) {
             throw new UndecodableEvent(writersSchema.getFullName() + " is no class of events here", e);
         }
-        throw new UndecodableEvent(writersSchema.getFullName() + " is no class of events here");
+        return null;
     }
 }

@@ -30,7 +30,8 @@ final class EventReaders {
         try {
             return (cached != null ? cached : load(schemaId, guard)).read(value, type);
         } catch (UndecodableEvent e) {
-            if (guard == null) {
+            // Unknown types can be frequent, so only the first record of each asks the registry.
+            if (guard == null || (cached != null && e.unknownType().isPresent())) {
                 throw e;
             }
             try {

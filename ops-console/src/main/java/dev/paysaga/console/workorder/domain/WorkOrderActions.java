@@ -239,6 +239,7 @@ public final class WorkOrderActions {
                                 "Sends the exhausted deliveries again. Enable a disabled endpoint first.",
                                 Input.NONE),
                         WRITE_OFF);
+            case OTHER_SENDER -> List.of(WRITE_OFF);
             case API_KEY_EXPIRING ->
                 List.of(new Option(
                         "WRITE_OFF",

@@ -57,9 +57,18 @@ public record RefundRequest(
 
     /** Validates the fields. Whether the order allows the refund is decided by {@link dev.paysaga.order.domain.RefundReactions#request}. */
     public Validation<RefundTerms> validate() {
+        return validate(false);
+    }
+
+    /** @param all whether it asks for all that is left. The terms then have the amount 1, which {@link dev.paysaga.order.domain.FullRefunds} replaces */
+    public Validation<RefundTerms> validate(boolean all) {
         var check = new Validator();
+        if (all && (amount != null || restock != null || (replaces != null && !replaces.isEmpty()))) {
+            check.reject("all", "must not be given together with amount, restock or entries of replaces");
+            return check.invalid();
+        }
         String number = check.number("refundNo", refundNo);
-        long back = check.atLeast(1, "amount", amount);
+        long back = all ? 1 : check.atLeast(1, "amount", amount);
         String why = check.text(LONGEST_REASON, "reason", reason);
         List<RestockLine> merged = merged(check);
         if (alreadyReturned != null) {

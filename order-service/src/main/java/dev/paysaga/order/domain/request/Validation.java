@@ -1,6 +1,7 @@
 package dev.paysaga.order.domain.request;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The result of validating a request.
@@ -8,6 +9,18 @@ import java.util.List;
  * @param <T> what a valid request becomes
  */
 public sealed interface Validation<T> {
+
+    static <T> Validation<T> invalid(String field, String message) {
+        return new Invalid<>(List.of(new Violation(field, message)));
+    }
+
+    /** Converts the value of a valid request. */
+    default <R> Validation<R> map(Function<T, R> conversion) {
+        return switch (this) {
+            case Valid<T>(T value) -> new Valid<>(conversion.apply(value));
+            case Invalid<T> invalid -> new Invalid<>(invalid.violations());
+        };
+    }
 
     /** The request is valid. */
     record Valid<T>(T value) implements Validation<T> {}

@@ -177,6 +177,13 @@ final class Validator {
         violations.add(new Violation(field, message));
     }
 
+    /** Adds the violations of a part that was validated alone. */
+    void include(Validation<?> part) {
+        if (part instanceof Validation.Invalid<?> invalid) {
+            violations.addAll(invalid.violations());
+        }
+    }
+
     boolean failed() {
         return !violations.isEmpty();
     }

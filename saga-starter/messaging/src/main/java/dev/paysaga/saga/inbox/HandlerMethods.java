@@ -9,23 +9,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.StringUtils;
 
 /** The participant that dispatches to {@link EventHandler} methods. They load and save their own state. */
 final class HandlerMethods implements Participant<Object> {
-    /** Limits the memory for types that a producer makes up. */
-    private static final int MOST_REPORTED = 1_000;
-
     private static final Logger log = LoggerFactory.getLogger(HandlerMethods.class);
 
     private final Map<String, Map<String, HandlerMethod>> byTopicAndType = new HashMap<>();
-    private final Set<List<String>> reported = ConcurrentHashMap.newKeySet();
     private final HandlerInvoker invoker;
     private final HandlerRetries retries;
 
@@ -50,18 +44,10 @@ final class HandlerMethods implements Participant<Object> {
         return retries;
     }
 
-    /** Warns at the first event of each topic and type that no method takes. */
-    void reportIgnored(InboxRecord event) {
-        String type = StringUtils.truncate(JsonEvent.typeOf(event.received().body()), 200);
-        if (reported.size() < MOST_REPORTED && reported.add(List.of(event.topic(), type))) {
-            log.warn(
-                    "Ignoring events of type {} in the topic {}: no @EventHandler takes them. The first one is {}, published {}."
-                            + " To handle them later, add a method and reset the consumer group's offsets",
-                    type,
-                    event.topic(),
-                    event.place(),
-                    event.time() == null ? "at an unknown time" : event.time());
-        }
+    /** @param type the simple name of an Avro event */
+    boolean handles(String topic, String type) {
+        return of(topic).values().stream()
+                .anyMatch(method -> method.eventClass().getSimpleName().equals(type));
     }
 
     private Map<String, HandlerMethod> of(String topic) {

@@ -23,10 +23,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -53,6 +57,7 @@ import org.springframework.transaction.support.TransactionTemplate;
             "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
             "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration"
         })
+@EnableConfigurationProperties(AdmissionProperties.class)
 @Import(ConsumerConfiguration.class)
 @Conditional(SagaSwitch.On.class)
 public final class InboxAutoConfiguration {
@@ -93,8 +98,28 @@ public final class InboxAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(InfoContributor.class)
+    @ConditionalOnProperty("saga.admission.other-senders")
+    static final class Info {
+
+        @Bean
+        InfoContributor sagaSendersInfo(ObjectProvider<Senders> senders) {
+            return info -> senders.ifAvailable(rule -> info.withDetail("senders", rule.info()));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
     @ConditionalOnBean(Participant.class)
     static final class Processing {
+
+        @Bean
+        Senders sagaSenders(EventCatalog catalog, AdmissionProperties admission, SagaDatabase database) {
+            return new Senders(
+                    catalog,
+                    admission,
+                    () -> Boolean.TRUE.equals(database.jdbc()
+                            .queryForObject("select predates_sender_check from relay_state", Boolean.class)));
+        }
 
         @Bean
         InboxProcessor inboxProcessor(
@@ -102,6 +127,8 @@ public final class InboxAutoConfiguration {
                 ObjectProvider<Participant<?>> participant,
                 EventCatalog catalog,
                 ConfluentWire wire,
+                Senders senders,
+                AdmissionProperties admission,
                 ObjectProvider<PlainRecordDecoder> plainRecords,
                 ObjectProvider<HandlerMethods> methods,
                 SagaDatabase database,
@@ -115,10 +142,14 @@ public final class InboxAutoConfiguration {
                     Participants.combine(Participants.of(participant)),
                     new RecordReader(
                             properties.serviceName(),
-                            wire,
                             catalog,
-                            plainRecords.getIfAvailable(),
-                            methods.getIfAvailable()),
+                            new ValueDecoder(
+                                    wire,
+                                    catalog,
+                                    senders,
+                                    admission.unknownTypes(),
+                                    plainRecords.getIfAvailable(),
+                                    methods.getIfAvailable())),
                     database.jdbc(),
                     new TransactionTemplate(transactions),
                     parkingLot,

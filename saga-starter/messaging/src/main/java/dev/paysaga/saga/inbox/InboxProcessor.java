@@ -57,6 +57,7 @@ public final class InboxProcessor implements Reprocessor {
     private final InboxMetrics metrics;
     private final InboxTable inbox;
     private final ParkingLot parkingLot;
+    private final IgnoredTypes ignored = new IgnoredTypes();
 
     /** Makes the batch of one attempt, given the events to park with the reason of each. */
     private final Function<Map<UUID, String>, EventBatch<?>> newBatch;
@@ -100,7 +101,8 @@ public final class InboxProcessor implements Reprocessor {
     public Map<UUID, SpecificRecord> decode(List<ConsumerRecord<byte[], byte[]>> records) {
         return records.stream()
                 .map(reader::read)
-                .filter(event -> event.body() != null)
+                .filter(event ->
+                        event.body() != null && !(event.body() instanceof JsonEvent json && json.value() == null))
                 .map(InboxRecord::received)
                 .collect(Collectors.toMap(ReceivedEvent::id, ReceivedEvent::body, (first, repeated) -> first));
     }
@@ -139,8 +141,10 @@ public final class InboxProcessor implements Reprocessor {
             InboxRecord event = reader.read(received);
             if (event.body() == null || concerns(event.body())) {
                 records.add(event);
-            } else if (reader.methodsFor(event) instanceof HandlerMethods methods) {
-                methods.reportIgnored(event);
+            } else if (reader.methodsFor(event) != null) {
+                ignored.report(event, "no @EventHandler takes them");
+            } else if (event.body() instanceof JsonEvent) {
+                ignored.report(event, "this service does not know them");
             }
         }
         if (!records.isEmpty()) {
@@ -194,6 +198,10 @@ public final class InboxProcessor implements Reprocessor {
         InboxRecord event = reader.read(parked);
         if (event.undecodable() != null) {
             throw new StillUndecodable(event.undecodable());
+        }
+        if (event.body() instanceof JsonEvent unknown && reader.methodsFor(event) == null) {
+            // It was parked for a later release of the service, so a redrive must not drop it.
+            throw new StillUndecodable(unknown.type() + " is no event of " + event.topic() + " here");
         }
         if (concerns(event.received().body())) {
             EventBatch<?> batch = newBatch.apply(Map.of());

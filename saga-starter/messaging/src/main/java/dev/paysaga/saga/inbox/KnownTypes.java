@@ -2,8 +2,10 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.wire.EventCatalog;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ final class KnownTypes {
 
     private final EventCatalog catalog;
     private final Map<String, Map<String, Schema>> byTopic = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> fullNames = new ConcurrentHashMap<>();
 
     KnownTypes(EventCatalog catalog) {
         this.catalog = catalog;
@@ -25,6 +28,16 @@ final class KnownTypes {
                 ? null
                 : byTopic.computeIfAbsent(topic, this::names).get(type);
         return schema == null ? null : schema.getName();
+    }
+
+    boolean belongsTo(String topic, String fullName) {
+        return fullNames
+                .computeIfAbsent(
+                        topic,
+                        t -> catalog.schemasOf(t).stream()
+                                .map(Schema::getFullName)
+                                .collect(Collectors.toUnmodifiableSet()))
+                .contains(fullName);
     }
 
     /** The topic's own events come last, so that they win if two names differ only in case. */

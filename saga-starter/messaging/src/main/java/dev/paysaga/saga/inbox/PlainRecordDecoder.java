@@ -2,6 +2,7 @@ package dev.paysaga.saga.inbox;
 
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes records that other systems publish without Avro, such as plain JSON. A service can declare one such bean. */
 public interface PlainRecordDecoder {
@@ -16,4 +17,13 @@ public interface PlainRecordDecoder {
      * @throws IllegalArgumentException to park the record with this message; later records of its key do not wait for it
      */
     SpecificRecord decode(String topic, byte[] value);
+
+    /**
+     * The same for a topic with several types of events. The inbox calls this method.
+     *
+     * @param type the simple name of the catalog's event that the header {@code ce_type} names; null if it names none
+     */
+    default SpecificRecord decode(String topic, @Nullable String type, byte[] value) {
+        return decode(topic, value);
+    }
 }

@@ -108,13 +108,16 @@ public final class ParkingLot {
         for (ParkedEvent event : parked) {
             if (event.status() == Status.PARKED) {
                 log.error(
-                        "Parked {} (key {}, {}, event {}) as {}: {}. Later events of its key wait behind it; redrive or skip it.",
+                        "Parked {} (key {}, {}, event {}) as {}: {}. {}",
                         event.place(),
                         event.hasKey() ? event.key() : "none",
                         event.eventType(),
                         event.eventId(),
                         event.id(),
-                        event.reason());
+                        event.reason(),
+                        event.hasKey()
+                                ? "Later events of its key wait behind it; redrive or skip it."
+                                : "Redrive or skip it.");
             } else {
                 log.warn("Queued {} (key {}) behind a parked event of its key", event.place(), event.key());
             }

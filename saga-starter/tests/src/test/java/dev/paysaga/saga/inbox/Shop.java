@@ -31,6 +31,9 @@ final class Shop implements AutoCloseable {
 
     static final String CONSUMER = "tally";
 
+    private static final AdmissionProperties ADMISSION = new AdmissionProperties(
+            AdmissionProperties.OtherSenders.APPLY, List.of(), AdmissionProperties.UnknownTypes.PARK);
+
     final CountedStatements database;
     final JdbcTemplate jdbc;
     final Tally tally;
@@ -63,7 +66,16 @@ final class Shop implements AutoCloseable {
                 CONSUMER,
                 Participants.combine(Stream.<Participant<?>>concat(Stream.of(tally), Stream.of(more))
                         .toList()),
-                new RecordReader(CONSUMER, wire, catalog, null, null),
+                new RecordReader(
+                        CONSUMER,
+                        catalog,
+                        new ValueDecoder(
+                                wire,
+                                catalog,
+                                new Senders(catalog, ADMISSION, () -> false),
+                                ADMISSION.unknownTypes(),
+                                null,
+                                null)),
                 jdbc,
                 transaction,
                 lot,

@@ -1,0 +1,124 @@
+package dev.paysaga.saga.inbox;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.paysaga.wire.CloudEventHeaders;
+import dev.paysaga.wire.ConfluentWire;
+import dev.paysaga.wire.EventCatalog;
+import dev.paysaga.wire.RegistryUnavailable;
+import dev.paysaga.wire.UndecodableEvent;
+import java.util.function.Function;
+import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes the value of a record: Avro, the JSON of a handler method, or a plain record of another system. */
+final class ValueDecoder {
+
+    /** Where Confluent's HeaderSchemaIdSerializer puts the schema's GUID, in place of the prefix. */
+    private static final String SCHEMA_ID_HEADER = "__value_schema_id";
+
+    sealed interface Result {}
+
+    record Event(SpecificRecord body) implements Result {}
+
+    /** @param blocksKey whether later records of its key must wait behind it */
+    record Unusable(String reason, boolean blocksKey) implements Result {}
+
+    private final ConfluentWire wire;
+    private final KnownTypes types;
+    private final Senders senders;
+    private final boolean ignoresUnknown;
+    private final @Nullable PlainRecordDecoder plain;
+    private final @Nullable HandlerMethods methods;
+
+    ValueDecoder(
+            ConfluentWire wire,
+            EventCatalog catalog,
+            Senders senders,
+            AdmissionProperties.UnknownTypes unknownTypes,
+            @Nullable PlainRecordDecoder plain,
+            @Nullable HandlerMethods methods) {
+        this.wire = wire;
+        this.types = new KnownTypes(catalog);
+        this.senders = senders;
+        this.ignoresUnknown = unknownTypes == AdmissionProperties.UnknownTypes.IGNORE;
+        this.plain = plain;
+        this.methods = methods;
+    }
+
+    /** Null if the topic belongs to a participant. */
+    @Nullable
+    HandlerMethods methodsFor(String topic) {
+        return methods != null && methods.consumes(topic) ? methods : null;
+    }
+
+    /** @throws RegistryUnavailable if the schema is needed and the registry does not answer */
+    Result decode(String topic, Function<String, @Nullable String> header, byte @Nullable [] value) {
+        String source = header.apply(CloudEventHeaders.SOURCE);
+        String type = types.eventNamed(header.apply(CloudEventHeaders.TYPE), topic);
+        Senders.Verdict verdict = senders.check(topic, source);
+        if (verdict == Senders.Verdict.REFUSED) {
+            return new Unusable(senders.explain(topic, source, requireNonNullElse(type, "")), false);
+        }
+        Result result = content(topic, type, header, value);
+        if (!(result instanceof Unusable unusable)) {
+            return result;
+        }
+        String reason = header.apply(SCHEMA_ID_HEADER) == null
+                ? unusable.reason()
+                : "the header " + SCHEMA_ID_HEADER + " is not supported: the producer must write the schema id into the"
+                        + " value's five-byte prefix. Read without that header: " + unusable.reason();
+        return verdict == Senders.Verdict.ADMITTED
+                ? new Unusable(reason, unusable.blocksKey())
+                : new Unusable(reason + "; " + senders.explain(topic, source, requireNonNullElse(type, "")), false);
+    }
+
+    /** @param type the catalog's event that the record's header names; null if it names none */
+    private Result content(
+            String topic, @Nullable String type, Function<String, @Nullable String> header, byte @Nullable [] value) {
+        if (methods != null && methods.readsJson(topic)) {
+            try {
+                return new Event(methods.decode(topic, header, value));
+            } catch (JsonEvent.Invalid e) {
+                return new Unusable(String.valueOf(e.getMessage()), true);
+            }
+        }
+        if (plain != null
+                && value != null
+                && value.length > 0
+                && value[0] != 0
+                && plain.topics().contains(topic)) {
+            try {
+                return new Event(plain.decode(topic, type, value));
+            } catch (IllegalArgumentException e) {
+                // The corrected record must not wait behind it.
+                return new Unusable(String.valueOf(e.getMessage()), false);
+            }
+        }
+        return avro(topic, type, value);
+    }
+
+    private Result avro(String topic, @Nullable String type, byte @Nullable [] value) {
+        try {
+            SpecificRecord body = wire.decode(value, type);
+            String name = body.getSchema().getFullName();
+            if (types.belongsTo(topic, name)) {
+                return new Event(body);
+            }
+            return ignoresUnknown
+                    ? ignored(name)
+                    : new Unusable(name + " does not belong into the topic " + topic, true);
+        } catch (UndecodableEvent e) {
+            boolean unhandled =
+                    type != null && methodsFor(topic) instanceof HandlerMethods own && !own.handles(topic, type);
+            String unwanted = unhandled ? type : e.unknownType().orElse(null);
+            return ignoresUnknown && unwanted != null
+                    ? ignored(unwanted)
+                    : new Unusable(String.valueOf(e.getMessage()), true);
+        }
+    }
+
+    private static Event ignored(String type) {
+        return new Event(new JsonEvent(type, null));
+    }
+}
