@@ -2,7 +2,7 @@
 #
 #   docker build --build-arg SERVICE=order --tag paysaga/order .
 #
-# The target "cli" is the command line of a server installation, with the tools for backups.
+# The target "cli" is the command line of Compose and of a server, with the tools for backups.
 
 ARG JRE=eclipse-temurin:25-jre
 ARG MAVEN=maven:3-eclipse-temurin-25
@@ -34,6 +34,7 @@ RUN find /layers -type f -exec touch --date 1980-02-01T00:00Z {} +
 
 FROM build AS cli-jars
 RUN mkdir /cli && cp -r local-stack/target/lib /cli/ && cp local-stack/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
+    && install -D -m 644 -t /cli/examples examples/*.json \
     && rm -f /cli/lib/embedded-postgres-binaries-* \
     && find */src/main/resources/db saga-starter/*/src/main/resources/db -name 'V*.sql' -printf '%f\n' | sort -u > /cli/migrations
 

@@ -1,5 +1,6 @@
 # The whole system on this machine:   docker compose up
 # Then open the sample shop:          http://127.0.0.1:8088, which links to the console and the API reference
+# Commands, without a JDK:            docker compose run --rm paysaga reconcile
 # Without the shop and its demo data: docker compose up --scale shop=0
 # With metrics and traces:            PAYSAGA_TRACING=on docker compose --profile observability up
 # Three brokers, two of each service: docker compose -f docker-compose.yml -f docker-compose.replicas.yml up --wait
@@ -86,6 +87,9 @@ x-service-environment: &service-environment
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION: file:/run/secrets/paysaga/jwt-public.pem
   # Without the second compiler a service starts in half the time and needs less memory: right for a laptop, not for a server.
   JDK_JAVA_OPTIONS: ${PAYSAGA_SERVICE_OPTS:--XX:TieredStopAtLevel=1}
+  # Passed on if they are set.
+  SAGA_ADMISSION_SENDERS:
+  SAGA_ADMISSION_OTHERSENDERS:
   # Empty unless PAYSAGA_TRACING is set: nothing is exported.
   OTEL_EXPORTER_OTLP_ENDPOINT: ${PAYSAGA_TRACING:+http://jaeger:4318}
 
@@ -137,6 +141,7 @@ services:
       - console-secrets:/give/console
       - console-db-secrets:/give/console-db
       - console-key:/give/console-key
+      - cli-secrets:/give/cli
       - prometheus-settings:/give/prometheus
       - grafana-settings:/give/grafana
 
@@ -302,6 +307,7 @@ services:
       SPRING_DATASOURCE_USERNAME: order_app
       SAGA_RELAY_USERNAME: order_relay
       PAYSAGA_WEBHOOKS_ALLOW: *webhook-networks
+      ORDER_REQUESTS_CHANGES: ${ORDER_REQUESTS_CHANGES:-true}
       # Its port is the merchant API's one address.
       ORDER_GATEWAY_INVENTORY_URL: http://inventory:8080
       ORDER_GATEWAY_ACCOUNT_URL: http://account:8080
@@ -448,6 +454,25 @@ services:
       console: { condition: service_healthy }
       sandbox: { condition: service_healthy }
 
+  # The command line. "docker compose up" neither builds nor starts it: the first "docker compose run" builds it.
+  paysaga:
+    <<: *hardened
+    profiles: [commands]
+    image: paysaga/cli:0.7.0
+    build: { context: ., target: cli }
+    pull_policy: never
+    restart: "no"
+    networks: [bus, order-data, inventory-data, account-data, notification-data, console-data]
+    environment: { PAYSAGA_IN_CONTAINER: "yes" }
+    working_dir: /opt/paysaga
+    # /tmp is on disk, because reconcile sorts there.
+    volumes: ["cli-secrets:/state/secrets:ro", /tmp]
+    # The base image would get an unused volume there.
+    tmpfs: [/var/lib/postgresql/data]
+    # The output can contain a key or a one-time link.
+    logging: { driver: none }
+    mem_limit: 768m
+
   # Keeps the latest traces in memory. Its default of 100,000 would exceed the memory limit.
   jaeger:
     <<: *hardened
@@ -539,6 +564,7 @@ volumes:
   console-secrets: {}
   console-db-secrets: {}
   console-key: {}
+  cli-secrets: {}
   kafka: {}
   kafka-config: {}
   kafka-logs: {}

@@ -92,6 +92,13 @@ if [ -n "${PAYSAGA_DOMAIN:-}" ]; then
     touch /give/console-key/server
     install -m 644 /server/Caddyfile /give/caddy/
     chown "$CADDY_USER" /data/caddy
+else
+    # For "docker compose run paysaga". A server's command line runs as the owner of /state instead.
+    for secret in "$secrets"/*_app.password "$secrets"/jwt-*.pem; do
+        give $SERVICE_GROUP "/give/cli/${secret##*/}" < "$secret"
+    done
+    chown "0:$SERVICE_GROUP" /give/cli
+    chmod 750 /give/cli
 fi
 
 # A running backup creates and deletes files in its folder.

@@ -47,7 +47,7 @@ public abstract class PaysagaCommand implements Callable<Integer> {
     /** The running system: the embedded stack, or the containers if they exist and the embedded stack does not run. */
     protected static PaymentSystem system() {
         Ports ports = Ports.from(System.getenv());
-        if (ports.onServer()) {
+        if (ports.inContainer()) {
             return new ComposeSystem(Layout.here(), ports);
         }
         Stack stack = stack();

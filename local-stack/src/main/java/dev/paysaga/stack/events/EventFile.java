@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -24,7 +25,7 @@ import java.util.function.Function;
 final class EventFile {
 
     /** All events are in memory before the first is published. */
-    private static final long LARGEST = 16 << 20;
+    private static final int LARGEST = 16 << 20;
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
@@ -36,12 +37,18 @@ final class EventFile {
      * @throws WrongEvent if one cannot be read; the message names its line and the reason
      */
     public static <T> List<T> read(Path file, Function<ObjectNode, T> reader) throws IOException {
-        long size = Files.size(file);
-        if (size > LARGEST) {
-            throw new WrongEvent("the file has " + (size >> 20) + " MiB, and at most " + (LARGEST >> 20)
-                    + " MiB are published at once: split it");
+        try (InputStream input = Files.newInputStream(file)) {
+            return read(input, reader);
         }
-        return parse(decode(Files.readAllBytes(file)), reader);
+    }
+
+    /** The same for a stream, which is read to its end first. */
+    static <T> List<T> read(InputStream input, Function<ObjectNode, T> reader) throws IOException {
+        byte[] bytes = input.readNBytes(LARGEST + 1);
+        if (bytes.length > LARGEST) {
+            throw new WrongEvent("at most " + (LARGEST >> 20) + " MiB are published at once: split the input");
+        }
+        return parse(decode(bytes), reader);
     }
 
     private static <T> List<T> parse(String text, Function<ObjectNode, T> reader) throws IOException {

@@ -11,11 +11,15 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paysaga.events.OrderRequested;
+import dev.paysaga.events.Topics;
 import dev.paysaga.wire.EventCatalog;
 import dev.paysaga.wire.TrustedClasses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -24,12 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.generic.GenericFixed;
 import org.apache.avro.generic.GenericRecord;
-import org.apache.avro.io.BinaryEncoder;
+import org.apache.avro.generic.IndexedRecord;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificDatumReader;
@@ -88,12 +94,12 @@ public final class JsonEvents {
      * @see #read(String, String)
      */
     public SpecificRecord read(String topic, ObjectNode object) {
-        Schema schema = schema(topic, object);
-        return specific(schema, record(schema, object, ""));
+        Schema schema = schema(topic, catalog.schemasOf(topic), object);
+        return specific(schema, binary(schema, object));
     }
 
     /** The event as a JSON object, with its fields in the order of the schema. */
-    public static ObjectNode write(SpecificRecord event) {
+    public static ObjectNode write(IndexedRecord event) {
         ObjectNode object = JSON.createObjectNode();
         for (Schema.Field field : event.getSchema().getFields()) {
             object.set(field.name(), json(event.get(field.pos())));
@@ -101,8 +107,8 @@ public final class JsonEvents {
         return object;
     }
 
-    private Schema schema(String topic, ObjectNode object) {
-        Collection<Schema> schemas = catalog.schemasOf(topic);
+    /** Removes the object's type, and returns the schema that it names. */
+    static Schema schema(String topic, Collection<Schema> schemas, ObjectNode object) {
         if (schemas.isEmpty()) {
             throw new WrongEvent("no events are known for the topic " + topic);
         }
@@ -114,11 +120,17 @@ public final class JsonEvents {
             }
             object.remove(member);
             return schemas.stream()
-                    .filter(schema -> schema.getName().equals(type.asText())
-                            || schema.getFullName().equals(type.asText()))
+                    .filter(schema ->
+                            schema.getName().equalsIgnoreCase(type.asText().strip())
+                                    || schema.getFullName()
+                                            .equalsIgnoreCase(type.asText().strip()))
                     .findFirst()
                     .orElseThrow(() -> new WrongEvent(
                             "field " + member + ": " + topic + " has no event " + type + "; it has " + names));
+        }
+        if (topic.equals(Topics.ORDER_REQUESTS)
+                && Stream.of("orderId", "captureNo", "refundNo").noneMatch(object::has)) {
+            return OrderRequested.getClassSchema();
         }
         if (schemas.size() > 1) {
             throw new WrongEvent("say which event it is, in a field \"type\": " + topic + " has " + names);
@@ -157,7 +169,7 @@ public final class JsonEvents {
             }
             case RECORD -> {
                 expect(value.isObject(), "an object", value, path);
-                yield record(schema, (ObjectNode) value, path + ".");
+                yield record(schema, (ObjectNode) value, path.isEmpty() ? "" : path + ".");
             }
             case ARRAY -> array(schema, value, path);
             case MAP -> map(schema, value, path);
@@ -175,6 +187,9 @@ public final class JsonEvents {
                 yield text(schema, value.asText(), path);
             }
             case LONG -> {
+                if (value.isTextual() && LogicalTypes.timestampMillis().equals(schema.getLogicalType())) {
+                    yield millis(value, path);
+                }
                 expectWhole(value.canConvertToLong(), value, path);
                 yield value.longValue();
             }
@@ -199,6 +214,15 @@ public final class JsonEvents {
                 yield bytes(schema, value.asText(), path);
             }
         };
+    }
+
+    private static long millis(JsonNode time, String path) {
+        try {
+            return Instant.parse(time.asText()).toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new WrongEvent(
+                    "field " + path + ": expected a time such as 2027-01-31T12:00:00Z, found " + shortened(time));
+        }
     }
 
     /** As over HTTP, 3.00 is refused: it may mean 3 or 300 minor units. */
@@ -274,6 +298,9 @@ public final class JsonEvents {
         try {
             byte[] bytes = Base64.getDecoder().decode(text);
             if (schema.getType() == Schema.Type.FIXED) {
+                if (bytes.length != schema.getFixedSize()) {
+                    throw new WrongEvent("field " + path + ": expected " + schema.getFixedSize() + " bytes");
+                }
                 return new GenericData.Fixed(schema, bytes);
             }
             return ByteBuffer.wrap(bytes);
@@ -282,22 +309,32 @@ public final class JsonEvents {
         }
     }
 
-    private static SpecificRecord specific(Schema schema, GenericRecord record) {
+    /** The value in Avro's binary encoding. */
+    static byte[] binary(Schema schema, JsonNode value) {
+        var bytes = new ByteArrayOutputStream();
         try {
-            var bytes = new ByteArrayOutputStream();
-            BinaryEncoder encoder = EncoderFactory.get().directBinaryEncoder(bytes, null);
-            new GenericDatumWriter<GenericRecord>(schema).write(record, encoder);
+            new GenericDatumWriter<>(schema)
+                    .write(value(schema, value, ""), EncoderFactory.get().directBinaryEncoder(bytes, null));
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot write to memory", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static SpecificRecord specific(Schema schema, byte[] binary) {
+        try {
             return new SpecificDatumReader<SpecificRecord>(schema)
-                    .read(null, DecoderFactory.get().binaryDecoder(bytes.toByteArray(), null));
+                    .read(null, DecoderFactory.get().binaryDecoder(binary, null));
         } catch (IOException e) {
             throw new IllegalStateException("cannot read from memory", e);
         }
     }
 
-    private static JsonNode json(@Nullable Object value) {
+    static JsonNode json(@Nullable Object value) {
         return switch (value) {
             case null -> JSON.nullNode();
-            case SpecificRecord record -> write(record);
+            case IndexedRecord record -> write(record);
+            case GenericFixed fixed -> json(ByteBuffer.wrap(fixed.bytes()));
             case Collection<?> list -> {
                 ArrayNode array = JSON.createArrayNode();
                 list.forEach(element -> array.add(json(element)));

@@ -1,25 +1,27 @@
 package dev.paysaga.stack.events;
 
-import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.Topics;
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.cli.Terminal;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.events.Publisher.Receipt;
+import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
-import org.apache.avro.specific.SpecificRecord;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,8 +30,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "publish",
         description =
-                "Publishes events from a JSON file to a topic, encoded as Avro. Exit code 1 if an order is rejected or canceled.")
+                "Publishes events from a JSON file, or lines of tail, to a topic. Exit code 1 if a request is rejected or fails.")
 public final class PublishCommand extends PaysagaCommand {
+
+    private static final int HINT_SECONDS = 15;
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "order.requests, ...")
     private String topic = "";
@@ -38,7 +42,7 @@ public final class PublishCommand extends PaysagaCommand {
             index = "1",
             paramLabel = "FILE.json",
             description =
-                    "JSON objects, one per line, indented or in an array; up to 16 MiB. If the topic has several event types, each object needs a \"type\" field.")
+                    "JSON objects, one per line, indented or in an array; up to 16 MiB; - for standard input. If the topic has several event types, each object needs a \"type\" field.")
     private Path file = Path.of("");
 
     @Option(
@@ -47,74 +51,117 @@ public final class PublishCommand extends PaysagaCommand {
             description = "The Kafka key for all events. Default: each event's own key.")
     private @Nullable String key;
 
-    @Option(names = "--no-wait", description = "Do not wait for the outcome of orders.")
+    @Option(names = "--no-wait", description = "Do not wait for the outcome.")
     private boolean noWait;
+
+    @Option(
+            names = "--as",
+            paramLabel = "SERVICE",
+            description =
+                    "Publish as this service, such as inventory, or with this ce_source, such as /warehouse. The consumers apply such events, even if that leaves the books wrong.")
+    private @Nullable String sender;
 
     @Override
     public Integer call() throws InterruptedException {
-        var saga = new PaymentSaga();
-        if (saga.schemasOf(topic).isEmpty()) {
-            throw new StackFailure("There is no topic " + topic + "; there are "
-                    + PaymentSaga.topics().stream().sorted().toList() + ".");
-        }
-        // The whole file is read first, so that an error in it publishes nothing.
-        List<SpecificRecord> events = events(new JsonEvents(saga));
         PaymentSystem system = system();
         ConfluentWire wire = ConfluentWire.of(system.registryUrl());
+        requireTopic(system, wire);
+        // The whole input is read first, so that an error in it publishes nothing.
+        List<Outgoing> records = read(new InputEvents(topic, new RegisteredAvro(system.registryUrl()), key, source()));
+        SenderCheck.check(system.ports(), topic, records).ifPresent(this::note);
+        Duplicates duplicates = duplicates(system, records);
         List<Receipt> receipts;
-        try (var publisher = new Publisher(saga, wire, system.bootstrapServers())) {
-            receipts = publisher.publish(topic, events, key);
+        try (var publisher = new Publisher(wire, system.bootstrapServers())) {
+            receipts = publisher.publish(topic, records);
         } catch (ExecutionException | RuntimeException e) {
-            throw new StackFailure("Cannot publish to " + topic + ": " + e.getMessage() + ". Is the stack up?", e);
+            throw unavailable(e);
         }
         Terminal.OUT.println(
-                events.size() + (events.size() == 1 ? " event" : " events") + " published to " + topic + ".");
-        if (noWait || !topic.equals(Topics.ORDER_REQUESTS)) {
-            return 0;
-        }
-        try (var orders = system.databases().connect("order")) {
-            Map<String, String> failures = new OrderOutcomes(orders, wire).awaitFailures(receipts);
-            return report(events, receipts, failures, new FinalStatuses(new Services(system)));
+                records.size() + (records.size() == 1 ? " event" : " events") + " published to " + topic + ".");
+        try {
+            if (!noWait && duplicates != null) {
+                duplicates.report(receipts);
+            }
+            return noWait || !topic.equals(Topics.ORDER_REQUESTS) || succeed(system, wire, records, receipts) ? 0 : 1;
         } catch (SQLException | StackFailure | RegistryUnavailable | IllegalStateException e) {
             throw new StackFailure(
                     "The outcome is unknown: " + e.getMessage()
-                            + ". The orders stay in the topic, and publishing the file again is safe.",
+                            + ". The events stay in the topic, and publishing them again is safe.",
                     e);
         }
     }
 
-    private static int report(
-            List<SpecificRecord> orders, List<Receipt> receipts, Map<String, String> failures, FinalStatuses statuses) {
-        var counts = new TreeMap<String, Integer>();
-        boolean canceled = false;
-        for (int i = 0; i < orders.size(); i++) {
-            String remark = failures.get(receipts.get(i).traceId());
-            if (remark == null && orders.get(i) instanceof OrderRequested accepted) {
-                FinalStatuses.Status status = statuses.await(accepted);
-                counts.merge(status.name(), 1, Integer::sum);
-                canceled |= status.isCanceled();
-                remark = status.detail().isEmpty() ? null : "is " + status.name() + ": " + status.detail();
-            }
-            if (remark != null) {
-                Terminal.OUT.println("Order " + (i + 1) + " ("
-                        + JsonEvents.write(orders.get(i)).get("outTradeNo") + ") " + remark);
+    private void requireTopic(PaymentSystem system, ConfluentWire wire) {
+        if (!PaymentSaga.topics().contains(topic)) {
+            try {
+                new Tail(wire, system.bootstrapServers(), List.of(topic), false).close();
+            } catch (IllegalArgumentException e) {
+                throw new StackFailure(String.valueOf(e.getMessage()), e);
+            } catch (KafkaException e) {
+                throw unavailable(e);
             }
         }
-        String outcomes = counts.entrySet().stream()
-                .map(count -> count.getValue() + " " + count.getKey())
-                .collect(Collectors.joining(", "));
-        Terminal.OUT.println((orders.size() - failures.size()) + " of " + orders.size() + " orders accepted"
-                + (outcomes.isEmpty() ? "." : ": " + outcomes + "."));
-        return failures.isEmpty() && !canceled ? 0 : 1;
     }
 
-    private List<SpecificRecord> events(JsonEvents json) {
+    private @Nullable String source() {
+        if (sender == null || sender.contains("/") || sender.contains(":")) {
+            return sender;
+        }
+        String service = sender.strip().toLowerCase(Locale.ROOT).replaceFirst("-service$", "");
+        return "/paysaga/" + (Databases.SERVICES.contains(service) ? service : sender.strip());
+    }
+
+    private List<Outgoing> read(InputEvents events) {
+        boolean piped = file.toString().equals("-");
+        var hint = new CompletableFuture<Boolean>();
+        var unused = hint.completeOnTimeout(piped, HINT_SECONDS, TimeUnit.SECONDS)
+                .thenAccept(waiting -> {
+                    if (waiting) {
+                        note("Waiting for the end of standard input. If it comes from tail, give that --no-follow.");
+                    }
+                });
         try {
-            return EventFile.read(file, event -> json.read(topic, event));
+            return piped ? EventFile.read(System.in, events::read) : EventFile.read(file, events::read);
         } catch (WrongEvent wrong) {
-            throw new StackFailure(file + ", " + wrong.getMessage() + ". Nothing was published.", wrong);
+            throw new StackFailure(
+                    (piped ? "Standard input" : file) + ", " + wrong.getMessage() + ". Nothing was published.", wrong);
+        } catch (NoSuchFileException e) {
+            throw new StackFailure(
+                    "Cannot read " + file + ": there is no such file. To read standard input, give -.", e);
         } catch (IOException e) {
             throw new StackFailure("Cannot read " + file + ": " + e.getMessage(), e);
+        } finally {
+            hint.complete(false);
         }
+    }
+
+    /** Null unless lines of tail have the source of the topic's service. */
+    private @Nullable Duplicates duplicates(PaymentSystem system, List<Outgoing> records) {
+        String owner = new PaymentSaga().senderOf(topic).orElse(null);
+        if (sender != null
+                || owner == null
+                || records.stream().noneMatch(record -> record.source().equals(owner))) {
+            return null;
+        }
+        try {
+            var duplicates = new Duplicates(system.databases(), topic, records);
+            duplicates.requireOriginals(owner);
+            return duplicates;
+        } catch (SQLException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private static boolean succeed(
+            PaymentSystem system, ConfluentWire wire, List<Outgoing> requests, List<Receipt> receipts)
+            throws SQLException {
+        try (Connection orders = system.databases().connect("order")) {
+            return new RequestReport(requests, receipts, OrderOutcomes.await(orders, wire, receipts))
+                    .print(new FinalStatuses(new Services(system)));
+        }
+    }
+
+    private StackFailure unavailable(Exception e) {
+        return new StackFailure("Cannot publish to " + topic + ": " + e.getMessage() + ". Is the stack up?", e);
     }
 }

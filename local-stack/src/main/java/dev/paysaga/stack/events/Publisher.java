@@ -2,18 +2,13 @@ package dev.paysaga.stack.events;
 
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
-import dev.paysaga.wire.EventCatalog;
-import dev.paysaga.wire.EventRoute;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -21,20 +16,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.jspecify.annotations.Nullable;
 
 /** Publishes events as another system does. */
 public final class Publisher implements AutoCloseable {
 
-    /** Not below /paysaga/: reconciliation expects the events of those sources in the outbox of a service. */
-    private static final String SOURCE = "/command-line";
-
-    private final EventCatalog catalog;
     private final ConfluentWire wire;
     private final KafkaProducer<String, byte[]> producer;
 
-    public Publisher(EventCatalog catalog, ConfluentWire wire, String bootstrapServers) {
-        this.catalog = catalog;
+    public Publisher(ConfluentWire wire, String bootstrapServers) {
         this.wire = wire;
         this.producer = new KafkaProducer<>(
                 Map.of(
@@ -55,20 +44,25 @@ public final class Publisher implements AutoCloseable {
                 new ByteArraySerializer());
     }
 
+    /** Publishes one of Paysaga's events with its own key, and returns its new id when the broker has acknowledged it. */
+    public String publish(String topic, SpecificRecord event) throws ExecutionException, InterruptedException {
+        Outgoing record = Outgoing.of(event);
+        publish(topic, List.of(record));
+        return record.id();
+    }
+
     /**
      * Publishes events in order, and waits until the broker has acknowledged all of them.
      *
-     * @param key the key for all events; null for each event's own
      * @return a receipt for each event
      * @throws ExecutionException if the broker refuses an event
      */
-    public List<Receipt> publish(String topic, List<SpecificRecord> events, @Nullable String key)
-            throws ExecutionException, InterruptedException {
+    List<Receipt> publish(String topic, List<Outgoing> events) throws ExecutionException, InterruptedException {
         var sent = new ArrayList<Future<RecordMetadata>>();
         var traces = new ArrayList<String>();
-        for (SpecificRecord event : events) {
+        for (Outgoing event : events) {
             String trace = UUID.randomUUID().toString().replace("-", "");
-            var record = record(topic, event, key);
+            var record = record(topic, event);
             header(record, CloudEventHeaders.TRACEPARENT, "00-" + trace + "-" + trace.substring(16) + "-01");
             traces.add(trace);
             sent.add(producer.send(record));
@@ -86,31 +80,19 @@ public final class Publisher implements AutoCloseable {
      *
      * @param traceId the W3C trace id, which the events that it causes have, too
      */
-    public record Receipt(int partition, long offset, String traceId) {}
+    record Receipt(int partition, long offset, String traceId) {}
 
-    private ProducerRecord<String, byte[]> record(String topic, SpecificRecord event, @Nullable String key) {
-        EventRoute route = catalog.route(event);
-        String recordKey = key == null ? route.aggregateId() : key;
-        var record = new ProducerRecord<>(topic, recordKey, wire.encode(topic, event));
-        Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        header(record, CloudEventHeaders.ID, timeOrdered(now.toEpochMilli()).toString());
-        header(record, CloudEventHeaders.TYPE, event.getSchema().getFullName());
-        header(record, CloudEventHeaders.SOURCE, SOURCE);
-        header(record, CloudEventHeaders.TIME, now.toString());
-        header(record, CloudEventHeaders.SUBJECT, recordKey);
-        header(record, CloudEventHeaders.SPEC_VERSION, CloudEventHeaders.SPEC_VERSION_1_0);
-        route.headers().forEach((name, value) -> header(record, name, value));
+    private ProducerRecord<String, byte[]> record(String topic, Outgoing event) {
+        var record = new ProducerRecord<>(topic, event.key(), event.value().apply(wire));
+        event.headers().forEach((name, value) -> header(record, name, value));
+        if (event.key() != null) {
+            header(record, CloudEventHeaders.SUBJECT, event.key());
+        }
         return record;
     }
 
     private static void header(ProducerRecord<String, byte[]> record, String name, String value) {
         record.headers().add(name, value.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** A UUIDv7 (RFC 9562, section 5.7), which keeps the index of the inbox ordered by time. */
-    private static UUID timeOrdered(long now) {
-        var random = ThreadLocalRandom.current();
-        return new UUID(now << 16 | 0x7000L | random.nextLong() & 0x0FFFL, 1L << 63 | random.nextLong() >>> 2);
     }
 
     @Override

@@ -92,8 +92,8 @@ public final class Tail implements AutoCloseable {
      * @param declaredType the value of {@code ce_type}; null if it has none
      * @param source the value of {@code ce_source}; empty if it has none
      * @param time the time of the event; without one, that of the record
-     * @param event null if it cannot be decoded
-     * @param problem why it cannot be decoded; null if it can
+     * @param event null unless it is one of Paysaga's events
+     * @param problem why it is none; otherwise null
      */
     public record Seen(
             String topic,
@@ -106,7 +106,14 @@ public final class Tail implements AutoCloseable {
             String source,
             Instant time,
             @Nullable SpecificRecord event,
-            @Nullable String problem) {}
+            @Nullable String problem,
+            ConsumerRecord<byte[], byte[]> record) {
+
+        /** Whether it is in a service's topic, and that service did not send it. */
+        public boolean isFromOtherSender() {
+            return !new PaymentSaga().senderOf(topic).orElse(source).equals(source);
+        }
+    }
 
     /** Passes each record to the reader, until {@code goOn} is false. Waits while the broker is not available. */
     public void follow(Consumer<Seen> reader, BooleanSupplier goOn) {
@@ -119,10 +126,13 @@ public final class Tail implements AutoCloseable {
 
     /** Passes each record to the reader, at least up to the current end of the topics. */
     public void readToEnd(Consumer<Seen> reader) {
+        follow(reader, beforePresentEnd());
+    }
+
+    /** A condition that holds until all records that the topics have now are read. */
+    BooleanSupplier beforePresentEnd() {
         Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
-        follow(
-                reader,
-                () -> ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue()));
+        return () -> ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue());
     }
 
     private Seen seen(ConsumerRecord<byte[], byte[]> record) {
@@ -149,7 +159,8 @@ public final class Tail implements AutoCloseable {
                 source == null ? "" : source,
                 time(record),
                 event,
-                problem);
+                problem,
+                record);
     }
 
     private SpecificRecord decode(String topic, byte @Nullable [] value) {

@@ -1,22 +1,20 @@
 package dev.paysaga.stack.events;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.cli.Terminal;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.wire.ConfluentWire;
+import dev.paysaga.wire.RegistryUnavailable;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "tail", description = "Prints new events from topics as JSON, one per line.")
+@Command(name = "tail", description = "Prints new events from any topics as JSON, one per line.")
 public final class TailCommand extends PaysagaCommand {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "order.events, account.events, ...")
     private List<String> topics = List.of();
@@ -24,35 +22,26 @@ public final class TailCommand extends PaysagaCommand {
     @Option(names = "--from-beginning", description = "Start with the oldest event.")
     private boolean fromBeginning;
 
+    @Option(names = "--no-follow", description = "Print the stored events from the oldest one, and exit.")
+    private boolean noFollow;
+
     @Override
     public Integer call() {
         PaymentSystem system = system();
-        try (var tail =
-                new Tail(ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), topics, fromBeginning)) {
-            tail.follow(seen -> Terminal.OUT.println(json(seen)), () -> !Terminal.OUT.checkError());
+        try (var tail = new Tail(
+                ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), topics, fromBeginning || noFollow)) {
+            var avro = new RegisteredAvro(system.registryUrl());
+            BooleanSupplier more = noFollow ? tail.beforePresentEnd() : () -> true;
+            tail.follow(
+                    seen -> Terminal.OUT.println(TailLine.of(seen, avro)),
+                    () -> !Terminal.OUT.checkError() && more.getAsBoolean());
         } catch (IllegalArgumentException e) {
             throw new StackFailure(String.valueOf(e.getMessage()), e);
+        } catch (RegistryUnavailable e) {
+            throw new StackFailure("Cannot decode an event: " + e.getMessage() + ". Is the stack up?", e);
         } catch (KafkaException e) {
             throw new StackFailure("Cannot read from Kafka: " + e.getMessage() + ". Is the stack up?", e);
         }
         return 0;
-    }
-
-    private static String json(Tail.Seen seen) {
-        ObjectNode line = JSON.createObjectNode();
-        line.put("time", seen.time().toString());
-        line.put("topic", seen.topic());
-        line.put("partition", seen.partition());
-        line.put("offset", seen.offset());
-        line.put("key", seen.key());
-        line.put("id", seen.id());
-        line.put("source", seen.source());
-        line.put("type", seen.type());
-        if (seen.event() != null) {
-            line.set("event", JsonEvents.write(seen.event()));
-        } else {
-            line.put("undecodable", seen.problem());
-        }
-        return line.toString();
     }
 }

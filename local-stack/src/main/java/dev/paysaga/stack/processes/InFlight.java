@@ -1,10 +1,13 @@
 package dev.paysaga.stack.processes;
 
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.reconciliation.ConsumerLag;
+import dev.paysaga.reconciliation.KafkaLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -137,13 +140,13 @@ public final class InFlight {
                 5_000,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 SECONDS * 1_000))) {
-            Map<TopicPartition, Long> before = ConsumerLag.ends(admin);
-            // The console only records events, so its lag delays nothing.
-            lag.putAll(ConsumerLag.of(admin, before, group -> !group.startsWith(Databases.CONSOLE)));
+            Map<TopicPartition, Long> before = ends(admin);
+            // The lag of the console or of a user's consumer delays no order.
+            lag.putAll(ConsumerLag.of(admin, before, KafkaLog.GROUPS::contains));
             for (String service : Databases.SERVICES) {
                 query(service, notRelayed, planned, unknown);
             }
-            if (!before.equals(ConsumerLag.ends(admin))) {
+            if (!before.equals(ends(admin))) {
                 unknown.add(TOPICS_GREW);
             }
         } catch (ExecutionException | TimeoutException e) {
@@ -153,6 +156,14 @@ public final class InFlight {
             unknown.add("interrupted");
         }
         return new Pending(notRelayed, lag, planned, unknown);
+    }
+
+    /** Without the topics of users, which may never rest. */
+    private static Map<TopicPartition, Long> ends(Admin admin)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        var ends = new HashMap<>(ConsumerLag.ends(admin));
+        ends.keySet().removeIf(partition -> !PaymentSaga.topics().contains(partition.topic()));
+        return ends;
     }
 
     /** Waits until there is no work in flight, up to a time limit; returns the work that is left. */

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The ports of all processes. Each has a default, which an environment variable can change. On a server, commands run in a container
- * and reach the other containers by name, on fixed ports.
+ * The ports of all processes. Each has a default, which an environment variable can change. Commands that run in a container
+ * reach the other containers by name, on fixed ports.
  */
 public final class Ports {
 
@@ -55,9 +55,14 @@ public final class Ports {
         return !environment.getOrDefault("PAYSAGA_DOMAIN", "").isBlank();
     }
 
+    /** Whether this program runs in a container beside the system: on a server, or by {@code docker compose run}. */
+    public boolean inContainer() {
+        return onServer() || environment.containsKey("PAYSAGA_IN_CONTAINER");
+    }
+
     /** The host of a process for its clients. */
     public String host(String process) {
-        return onServer() ? process : "127.0.0.1";
+        return inContainer() ? process : "127.0.0.1";
     }
 
     /**
@@ -83,7 +88,7 @@ public final class Ports {
         if (base == null) {
             throw new StackFailure("There is no process called " + process + ".");
         }
-        if (onServer()) {
+        if (inContainer()) {
             return new Port(
                     variable(process, "PORT"), name.equals("kafka") ? 19_092 : name.endsWith("-db") ? 5432 : 8080);
         }
@@ -110,7 +115,7 @@ public final class Ports {
     public Port management(String process) {
         return read(
                 variable(process, "MANAGEMENT_PORT"),
-                onServer() && process.equals("registry") ? 9000 : of(process).number() + MANAGEMENT);
+                inContainer() && process.equals("registry") ? 9000 : of(process).number() + MANAGEMENT);
     }
 
     /** The port of Kafka's controller. Only the broker itself connects to it. */

@@ -1,6 +1,7 @@
 package dev.paysaga.stack.bench;
 
 import dev.paysaga.reconciliation.ConsumerLag;
+import dev.paysaga.reconciliation.KafkaLog;
 import dev.paysaga.stack.bench.ProcessorTime.Used;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.PaymentSystem;
@@ -158,8 +159,7 @@ final class SustainedBench {
         return ConsumerLag.of(
                         kafka,
                         ConsumerLag.ends(kafka),
-                        group -> group.startsWith(Databases.CONSOLE)
-                                || Databases.SERVICES.stream().anyMatch(group::startsWith))
+                        group -> group.startsWith(Databases.CONSOLE) || KafkaLog.GROUPS.contains(group))
                 .values()
                 .stream()
                 .mapToLong(lag -> Math.max(0, lag))

@@ -137,7 +137,7 @@ public final class ComposeSystem implements PaymentSystem {
 
     @Override
     public Set<String> alive() {
-        if (ports.onServer()) {
+        if (ports.inContainer()) {
             // The container of the command line has no access to Docker.
             return Stream.concat(
                             Stream.of("kafka", "registry"),
@@ -257,6 +257,10 @@ public final class ComposeSystem implements PaymentSystem {
     }
 
     private List<Container> containers() {
+        if (ports.inContainer()) {
+            throw new StackFailure(
+                    "This container has no access to Docker. Use docker compose ps, logs, kill or start instead.");
+        }
         var found = new ArrayList<Container>();
         String ofTheProject = "label=com.docker.compose.project=" + project();
         for (String line : docker(

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** A replica of a service. */
 final class ServiceProcess implements StackProcess {
     private static final String API_BASE = "ACCOUNT_STRIPE_API_BASE";
+    private static final String CHANGES = "ORDER_REQUESTS_CHANGES";
 
     private final Layout layout;
     private final Ports ports;
@@ -113,6 +114,7 @@ final class ServiceProcess implements StackProcess {
                 "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION",
                 secrets.publicKey().toUri().toString());
         if (service.equals("order")) {
+            environment.put(CHANGES, System.getenv().getOrDefault(CHANGES, "true"));
             environment.putAll(new DemoDeadlines(layout).environment(System.getenv()));
             for (String other : List.of("inventory", "account", "notification")) {
                 environment.put(

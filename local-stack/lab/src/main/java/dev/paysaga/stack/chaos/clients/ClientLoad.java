@@ -138,7 +138,8 @@ public final class ClientLoad {
     public void follow(Flow flow, int merchant, String number, FlowClient.Director director) {
         outcomes.run(
                 "client " + number,
-                () -> new FlowClient(shops.get(merchant), Objects.requireNonNull(cards), director).run(flow, number));
+                () -> new FlowClient(shops.get(merchant), Objects.requireNonNull(cards), requests, director)
+                        .run(flow, number));
     }
 
     private void serve(long number) throws InterruptedException {
@@ -194,6 +195,8 @@ public final class ClientLoad {
                 requests.publish(terms);
                 requests.publish(terms);
             }
+            case CANCEL_BY_KAFKA -> cancelByKafka(shop, shop.normalOrder(number, random), random);
+            case REFUND_BY_KAFKA -> refundByKafka(shop, shop.normalOrder(number, random), random);
             case KEEP_RETRYING -> keepRetrying(shop, shop.normalOrder(number, random), random);
             case OVERSPEND -> {
                 for (Terms terms : shop.ordersBeyondFunds(number, 2, random)) {
@@ -230,9 +233,33 @@ public final class ClientLoad {
 
     private static void cancel(ShopClient shop, Terms terms, Random random) {
         String orderId = shop.place(terms, ShopClient.newKey());
+        pauseBeforeCanceling(random);
+        shop.cancel(orderId);
+    }
+
+    private static void pauseBeforeCanceling(Random random) {
         int millis = random.nextInt(random.nextBoolean() ? QUICK_MILLIS : SLOW_MILLIS);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
-        shop.cancel(orderId);
+    }
+
+    private void cancelByKafka(ShopClient shop, Terms terms, Random random) throws InterruptedException {
+        String orderId = shop.place(terms, ShopClient.newKey());
+        pauseBeforeCanceling(random);
+        requests.cancel(orderId, terms);
+        if (random.nextBoolean()) {
+            shop.cancel(orderId);
+        }
+    }
+
+    private void refundByKafka(ShopClient shop, Terms terms, Random random) throws InterruptedException {
+        String orderId = shop.place(terms, ShopClient.newKey());
+        if (shop.awaitPaid(orderId)) {
+            long amount = random.nextBoolean() ? terms.amount() : terms.amount() / 3;
+            requests.refund(orderId, terms, "by-kafka", amount, terms.quantity());
+            if (random.nextBoolean()) {
+                shop.refund(orderId, "by-kafka", amount, terms.sku(), terms.quantity());
+            }
+        }
     }
 
     private static void refundWhole(ShopClient shop, Terms terms, Random random) {

@@ -4,7 +4,11 @@ import java.util.Random;
 
 /** What a client does. */
 public enum ClientTask {
-    BUY(26),
+    BUY(16),
+    /** Through {@code order.requests}. Half of the clients repeat it over HTTP, as do those of the next task. */
+    CANCEL_BY_KAFKA(4),
+    /** A third of the order, or all that is left. */
+    REFUND_BY_KAFKA(6),
     /** With {@code Prefer: wait}: the answer contains the outcome. */
     BUY_AND_WAIT(6),
     OUT_OF_STOCK(7),

@@ -6,7 +6,8 @@ public enum Flow {
     CARD("paid card order", "PAID"),
     DECLINED("declined order", "CANCELED"),
     WALLET_REFUND("wallet refund", "PARTIALLY_REFUNDED"),
-    CARD_REFUND("card refund", "PARTIALLY_REFUNDED");
+    CARD_REFUND("card refund", "PARTIALLY_REFUNDED"),
+    KAFKA_REFUND("refund through Kafka", "PARTIALLY_REFUNDED");
 
     /** What a merchant or a payer does. */
     public enum Action {
@@ -38,6 +39,6 @@ public enum Flow {
 
     /** The path begins with this action. What precedes a refund is another path. */
     public Action start() {
-        return this == WALLET_REFUND || this == CARD_REFUND ? Action.REFUND : Action.PLACE;
+        return this == WALLET_REFUND || this == KAFKA_REFUND || this == CARD_REFUND ? Action.REFUND : Action.PLACE;
     }
 }

@@ -22,14 +22,19 @@ public final class FlowClient {
         void before(Action action) throws InterruptedException;
 
         void placed(String orderId);
+
+        /** The client has published a request with this id. */
+        default void published(String eventId) {}
     }
 
     private final ShopClient shop;
     private final CardClients cards;
+    private final OrderRequestPublisher requests;
     private final Director director;
     private final Returns returns = new Returns();
 
-    FlowClient(ShopClient shop, CardClients cards, Director director) {
+    FlowClient(ShopClient shop, CardClients cards, OrderRequestPublisher requests, Director director) {
+        this.requests = requests;
         this.shop = shop;
         this.cards = cards;
         this.director = director;
@@ -48,7 +53,12 @@ public final class FlowClient {
                         .equals("PAID")) {
             director.before(Action.REFUND);
             returns.add(new Returns.Attempt(REFUND, SKU, UNIT_PRICE, Returns.Sender.SHOP_WITHOUT_REPLACES, false));
-            shop.refund(orderId, REFUND, UNIT_PRICE, SKU, 1);
+            if (flow == Flow.KAFKA_REFUND) {
+                director.published(requests.refund(
+                        orderId, shop.order(number, "payer-0", SKU, 2, UNIT_PRICE), REFUND, UNIT_PRICE, 1));
+            } else {
+                shop.refund(orderId, REFUND, UNIT_PRICE, SKU, 1);
+            }
         }
     }
 

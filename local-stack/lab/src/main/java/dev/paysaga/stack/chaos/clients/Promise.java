@@ -1,6 +1,7 @@
 package dev.paysaga.stack.chaos.clients;
 
 import java.time.Instant;
+import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
 /** A statement in an answer to a client. It must stay true. */
@@ -46,6 +47,17 @@ public sealed interface Promise {
             return null;
         }
     }
+
+    /**
+     * The broker has acknowledged a cancellation or a refund. No failover may lose it.
+     *
+     * @param refund what must come of it; null for a cancellation, which may be refused as too late
+     */
+    record Change(
+            Instant at,
+            String orderId,
+            SpecificRecord request,
+            @Nullable Refund refund) implements Promise {}
 
     /** The order was refused, because its number belongs to another order. */
     record Conflict(Instant at, Terms refused) implements Promise {

@@ -76,9 +76,8 @@ record Kill(PaymentSystem system, NetworkFaults network, Holds holds, Broker bro
     /** Brings all steps to the gate. Consumers come last, because the other steps may need them. */
     private void gather(List<String> group, List<Trial> trials) {
         group.forEach(holds::closeGate);
-        List<Trial> events = trials.stream()
-                .filter(trial -> trial.step.kind() == Step.Kind.EVENT)
-                .toList();
+        List<Trial> events =
+                trials.stream().filter(trial -> trial.step.isConsumed()).toList();
         List<Trial> others =
                 trials.stream().filter(trial -> !events.contains(trial)).toList();
         // Workers commit in groups. A held group must not contain an earlier transaction of another order.

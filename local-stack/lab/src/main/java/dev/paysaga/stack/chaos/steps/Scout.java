@@ -26,7 +26,7 @@ final class Scout implements FlowClient.Director {
     }
 
     void run(ClientLoad clients) {
-        clients.follow(flow, flow.ordinal(), "scout", this);
+        clients.follow(flow, flow.ordinal() % clients.merchants().size(), "scout-" + flow.ordinal(), this);
         Await.until(
                 "an undisturbed " + flow.text() + " has ended as " + flow.outcome() + " with its notification",
                 SECONDS,

@@ -62,12 +62,16 @@ record Step(Flow flow, String service, Kind kind, Cue cue, String detail) {
                 steps.add(new Step(flow, Trail.serviceOf(group), Kind.EVENT, cue, group));
             }
         }
-        return List.copyOf(steps);
+        // After its first step, a refund through Kafka is a wallet refund.
+        return flow == Flow.KAFKA_REFUND ? List.of(steps.getFirst()) : List.copyOf(steps);
     }
 
     String name() {
         return switch (kind) {
-            case REQUEST -> flow.start() == Action.PLACE ? "POST /v1/orders" : "POST /v1/orders/{id}/refunds";
+            case REQUEST ->
+                isConsumed()
+                        ? "RefundOrder"
+                        : flow.start() == Action.PLACE ? "POST /v1/orders" : "POST /v1/orders/{id}/refunds";
             case CALLBACK -> "provider's callback";
             case RESPONSE -> "provider's response: " + detail;
             case EVENT -> ((ByEvent) cue).type();
@@ -81,6 +85,11 @@ record Step(Flow flow, String service, Kind kind, Cue cue, String detail) {
             case REQUEST, CALLBACK -> 2;
             case RESPONSE -> flow.start() == Action.PLACE ? 3 : 4;
         };
+    }
+
+    /** Whether a Kafka consumer runs it. */
+    boolean isConsumed() {
+        return kind == Kind.EVENT || flow == Flow.KAFKA_REFUND;
     }
 
     boolean consumesFrom(String producer) {

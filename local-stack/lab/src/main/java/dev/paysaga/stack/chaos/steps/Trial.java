@@ -21,7 +21,7 @@ final class Trial implements FlowClient.Director {
     private volatile String orderId = "";
 
     /** The id of the event that it waits for, once that is written. */
-    String input = "";
+    volatile String input = "";
 
     Sighting sighting = Sighting.NONE;
 
@@ -54,6 +54,11 @@ final class Trial implements FlowClient.Director {
                 && !event.type().equals("OrderPlaced")) {
             holds.runUntil(event, this);
         }
+    }
+
+    @Override
+    public void published(String eventId) {
+        input = eventId;
     }
 
     /** Empty until the client has a response. */

@@ -44,6 +44,7 @@ record AllowedLoss(List<Failover> failovers, Published published) {
             case Promise.Status status -> duringLag("account", status);
             case Promise.Receipt receipt -> duringLag("inventory", receipt);
             case Promise.Requested inKafka -> false;
+            case Promise.Change inKafka -> false;
             case Promise.Conflict refusal -> false;
         };
     }

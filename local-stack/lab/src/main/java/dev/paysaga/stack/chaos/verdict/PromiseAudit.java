@@ -47,6 +47,7 @@ final class PromiseAudit {
     private final Map<String, List<Order>> ordersByKey = new HashMap<>();
     private final Map<String, Refund> refunds = new HashMap<>();
     private final Set<String> workOrders = new HashSet<>();
+    private final Set<String> tooLateToCancel = new HashSet<>();
     private final Map<String, Delivery> deposits = new HashMap<>();
     private final Map<String, Delivery> receipts = new HashMap<>();
     private final Map<String, String> parked = new HashMap<>();
@@ -188,6 +189,11 @@ final class PromiseAudit {
                         json(row.getString(4)).path(0).path("quantity").asLong(),
                         row.getInt(5))));
         Sql.each(
+                order,
+                "select aggregate_id from outbox where event_type = ? and position(?::bytea in payload) > 0 and aggregate_id like ?",
+                List.of("OrderRejected", "ORDER_NOT_CANCELABLE", like),
+                row -> tooLateToCancel.add(row.getString(1)));
+        Sql.each(
                 account,
                 "select aggregate_id, refund_no from work_orders where kind = 'REFUND_SUSPENDED' and merchant_id like ?",
                 List.of(like),
@@ -279,6 +285,7 @@ final class PromiseAudit {
                 }
             }
             case Promise.Refund refund -> check(refund);
+            case Promise.Change change -> check(change);
             case Promise.Wallet wallet -> {
                 if (!statuses.containsKey(wallet.merchant() + "/" + wallet.account())) {
                     addDifference("wallet-lost", wallet.account(), wallet.toString());
@@ -314,6 +321,17 @@ final class PromiseAudit {
 
     private boolean byCard(String orderId) {
         return orders.get(orderId) instanceof Order order && order.terms().byCard();
+    }
+
+    /** The promise that placed the order reports its loss. */
+    private void check(Promise.Change change) {
+        if (change.refund() != null) {
+            check(change.refund());
+        } else if (orders.get(change.orderId()) instanceof Order order
+                && order.state() != CANCELED
+                && !tooLateToCancel.contains(order.terms().key())) {
+            addDifference("cancellation-without-outcome", order.id(), change + ", found " + order);
+        }
     }
 
     private void check(Promise.Refund promised) {

@@ -42,10 +42,13 @@ final class Published {
         try (var tail = new Tail(
                 ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), PaymentSaga.topics(), true)) {
             tail.readToEnd(seen -> {
+                // Other systems write requests and commands, which may be invalid, and can write elsewhere by mistake.
+                if (seen.topic().equals(Topics.ORDER_REQUESTS) || seen.isFromOtherSender()) {
+                    return;
+                }
                 SpecificRecord event = seen.event();
                 if (event == null) {
-                    // Other systems write requests and commands, which may be invalid.
-                    if (!Set.of(Topics.ORDER_REQUESTS, Topics.OPS_COMMANDS).contains(seen.topic())) {
+                    if (!seen.topic().equals(Topics.OPS_COMMANDS)) {
                         throw new StackFailure("Cannot decode a record of " + seen.topic() + ": " + seen.problem());
                     }
                 } else if (field(event, "merchantId").startsWith(merchants)

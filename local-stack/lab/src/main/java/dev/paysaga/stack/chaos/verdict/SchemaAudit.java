@@ -41,6 +41,9 @@ public final class SchemaAudit {
             // Other systems write requests and commands, which may be invalid.
             return Optional.empty();
         }
+        if (seen.isFromOtherSender()) {
+            return Optional.empty();
+        }
         String subject = seen.topic() + " " + seen.declaredType();
         SpecificRecord event = seen.event();
         if (event == null) {

@@ -3,6 +3,8 @@ package dev.paysaga.stack.chaos.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.paysaga.events.CancelOrder;
+import dev.paysaga.events.RefundOrder;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.stack.chaos.clients.Promise;
 import dev.paysaga.stack.chaos.clients.Promise.Terms;
@@ -73,6 +75,18 @@ final class PromiseAuditTest {
         assertThat(audit.differences(promises, true))
                 .extracting(Difference::rule)
                 .isEqualTo(rule == null ? List.of() : List.of(rule));
+    }
+
+    @Test
+    void requests_in_kafka_must_have_an_outcome() {
+        place("payer-1", 40);
+        promises.add(new Promise.Change(Instant.EPOCH, ID, new CancelOrder(), null));
+        promises.add(new Promise.Change(
+                Instant.EPOCH, ID, new RefundOrder(), new Promise.Refund(Instant.EPOCH, ID, "all", 300, 0, "")));
+
+        assertThat(audit.differences(promises, true))
+                .extracting(Difference::rule)
+                .containsExactly("cancellation-without-outcome", "accepted-refund-lost");
     }
 
     @Test

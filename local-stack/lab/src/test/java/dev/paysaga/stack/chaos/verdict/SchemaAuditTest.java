@@ -6,6 +6,7 @@ import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.stack.events.Tail;
 import java.time.Instant;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,10 +32,11 @@ final class SchemaAuditTest {
                 "id",
                 decodable ? "PaymentDeclined" : declared,
                 declared,
-                "",
+                "/paysaga/account",
                 Instant.EPOCH,
                 decodable ? new PaymentDeclined() : null,
-                decodable ? null : "unknown id");
+                decodable ? null : "unknown id",
+                new ConsumerRecord<>(topic, 0, 0, new byte[0], new byte[0]));
 
         assertThat(SchemaAudit.check(seen, "run").map(Difference::rule).orElse(""))
                 .isEqualTo(finding);

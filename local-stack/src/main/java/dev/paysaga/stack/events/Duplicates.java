@@ -1,0 +1,102 @@
+package dev.paysaga.stack.events;
+
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.reconciliation.ConsumerGroups;
+import dev.paysaga.stack.cli.Terminal;
+import dev.paysaga.stack.events.Publisher.Receipt;
+import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.Sql;
+import dev.paysaga.stack.processes.StackFailure;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Copies of a service's events, with the consumers whose inboxes have their ids before the copies are published. */
+final class Duplicates {
+
+    private final Databases databases;
+    private final String topic;
+    private final List<Outgoing> records;
+
+    /** The ids in each service's inbox. */
+    private final Map<String, Set<String>> known = new TreeMap<>();
+
+    Duplicates(Databases databases, String topic, List<Outgoing> records) throws SQLException {
+        this.databases = databases;
+        this.topic = topic;
+        this.records = records;
+        for (String service :
+                records.stream().flatMap(this::consumers).distinct().toList()) {
+            known.put(
+                    service,
+                    ids(
+                            service,
+                            "select event_id from inbox where consumer = '" + service
+                                    + "' and event_id = any(?::uuid[])"));
+        }
+    }
+
+    /**
+     * An edited line of {@code tail} has the service's source, so its consumers would apply it.
+     *
+     * @throws StackFailure if a record has that source, and an id that is unknown
+     */
+    void requireOriginals(String source) throws SQLException {
+        String producer = source.substring(source.lastIndexOf('/') + 1);
+        Set<String> published = ids(producer, "select id from outbox where id = any(?::uuid[])");
+        known.values().forEach(published::addAll);
+        for (Outgoing record : records) {
+            if (record.source().equals(source)
+                    && !published.contains(record.id())
+                    && consumers(record).findAny().isPresent()) {
+                throw new StackFailure(record.type() + " " + record.id()
+                        + " is in no outbox or inbox, so it would be applied as a new event of "
+                        + producer + "-service. "
+                        + new PaymentSaga().requestInsteadOf(record.type()).orElseThrow()
+                        + ". To play that service, add --as " + producer + ". Nothing was published.");
+            }
+        }
+    }
+
+    /** Waits until each consumer has read its duplicates, and prints their number. */
+    void report(List<Receipt> receipts) throws SQLException {
+        for (var inbox : known.entrySet()) {
+            List<Receipt> dropped = IntStream.range(0, records.size())
+                    .filter(i -> inbox.getValue().contains(records.get(i).id()))
+                    .mapToObj(receipts::get)
+                    .toList();
+            if (!dropped.isEmpty()) {
+                try (Connection database = databases.connect(inbox.getKey())) {
+                    new Positions(database, inbox.getKey(), topic).await(dropped);
+                }
+                Terminal.OUT.println(inbox.getKey() + "-service dropped " + dropped.size()
+                        + (dropped.size() == 1
+                                ? " duplicate: its inbox has that id."
+                                : " duplicates: its inbox has their ids."));
+            }
+        }
+    }
+
+    private Stream<String> consumers(Outgoing record) {
+        return ConsumerGroups.handling(topic, record.type()).stream()
+                .map(group -> group.substring(0, group.indexOf('.')));
+    }
+
+    private Set<String> ids(String service, String query) throws SQLException {
+        Object wanted = records.stream()
+                .map(Outgoing::id)
+                .filter(id -> id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
+                .toArray(String[]::new);
+        var found = new HashSet<String>();
+        try (Connection database = databases.connect(service)) {
+            Sql.each(database, query, List.of(wanted), row -> found.add(row.getString(1)));
+        }
+        return found;
+    }
+}
