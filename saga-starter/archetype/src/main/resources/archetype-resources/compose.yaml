@@ -1,5 +1,6 @@
 # Runs this service in containers beside Paysaga's, after "docker compose up --wait" there:
 #   mvn package && PAYSAGA_STATE=/path/to/paysaga/.paysaga docker compose up --build --wait
+# Set PAYSAGA_PROJECT if Paysaga's Compose project has another name.
 services:
   database:
     image: postgres:17
@@ -19,7 +20,7 @@ services:
     # May read the public key, which belongs to the user who started Paysaga.
     user: "0:0"
     networks: [default, paysaga]
-    ports: ["127.0.0.1:8090:8080"]
+    ports: ["127.0.0.1:${SERVER_PORT:-8090}:8080"]
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://database:5432/shipping
       SPRING_DATASOURCE_USERNAME: shipping
@@ -33,7 +34,7 @@ services:
 
 networks:
   paysaga:
-    name: paysaga_bus
+    name: ${PAYSAGA_PROJECT:-paysaga}_bus
     external: true
 
 volumes:

@@ -14,7 +14,6 @@
     <properties>
         <java.version>21</java.version>
         <paysaga.version>${paysagaVersion}</paysaga.version>
-        <avro.version>${avroVersion}</avro.version>
     </properties>
 
     <dependencyManagement>
@@ -44,32 +43,10 @@
             <artifactId>saga-testkit</artifactId>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>dev.paysaga</groupId>
-            <artifactId>saga-explorer</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
         <plugins>
-            <plugin>
-                <groupId>org.apache.avro</groupId>
-                <artifactId>avro-maven-plugin</artifactId>
-                <version>${avro.version}</version>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>schema</goal>
-                        </goals>
-                        <configuration>
-                            <sourceDirectory>${project.basedir}/src/main/avro</sourceDirectory>
-                            <stringType>String</stringType>
-                            <createSetters>false</createSetters>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>

@@ -10,9 +10,6 @@
         <requiredProperty key="springBootVersion">
             <defaultValue>${spring-boot.version}</defaultValue>
         </requiredProperty>
-        <requiredProperty key="avroVersion">
-            <defaultValue>${avro.version}</defaultValue>
-        </requiredProperty>
     </requiredProperties>
     <fileSets>
         <fileSet filtered="true" packaged="true">
@@ -25,12 +22,6 @@
             <directory>src/test/java</directory>
             <includes>
                 <include>**/*.java</include>
-            </includes>
-        </fileSet>
-        <fileSet filtered="true">
-            <directory>src/main/avro</directory>
-            <includes>
-                <include>**/*.avsc</include>
             </includes>
         </fileSet>
         <fileSet filtered="true">

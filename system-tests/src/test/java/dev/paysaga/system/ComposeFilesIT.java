@@ -155,6 +155,7 @@ final class ComposeFilesIT {
         assertThat(services.findValues("ports")).containsExactly(services.at("/caddy/ports"));
         assertThat(services.at("/caddy/ports").findValuesAsText("published")).containsExactly("80", "443");
         assertThat(services.findValuesAsText("pull_policy")).containsOnly("never");
+        assertThat(services.findValuesAsText("ORDER_REQUESTS_CHANGES")).containsExactly("false");
         assertThat(services.findValuesAsText("SAGA_OPS_MONEYSCOPE")).hasSize(5).containsOnly("ops:money");
         assertThat(services)
                 .allMatch(service -> service.at("/logging/options").has("max-size") && service.has("mem_limit"));

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +104,36 @@ final class ComposeIT {
         assertThat(result.counts()).containsEntry("clients without an answer", 0L);
         assertThat(result.counts().get("orders")).isGreaterThan(100);
         assertThat(result.counts().get("promises given")).isGreaterThan(200);
+    }
+
+    @Test
+    @Tag("containers")
+    void the_commands_of_the_readme_need_only_docker() throws IOException {
+        // As in a new clone, the first command has to build it.
+        PAYSAGA.program("docker", "image", "rm", "paysaga/cli:" + Repository.version());
+        String commands = Pattern.compile("(?m)^ {4}(docker compose (?:run|kill|start) .+?)(?: {2}|$)")
+                .matcher(Files.readString(Repository.ROOT.resolve("README.md")))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.joining("\n"));
+
+        CommandLine.Result result = PAYSAGA.program("bash", "-ec", commands);
+
+        assertThat(result.code()).as(result.output()).isZero();
+        assertThat(result.output())
+                .contains(
+                        "1 of 1 orders accepted: 1 PAID.",
+                        "\"type\":\"OrderPaid\"",
+                        "the books balance: no difference");
+        var services = new Services(PAYSAGA.containers());
+        assertThat(services.get(
+                                "order",
+                                "/v1/orders?outTradeNo=K-1",
+                                services.merchant("acme").token())
+                        .body()
+                        .at("/orders/0/status")
+                        .asText())
+                .isEqualTo("REFUNDED");
     }
 
     private static void succeeds(String... command) {

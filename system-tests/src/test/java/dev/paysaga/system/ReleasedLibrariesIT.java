@@ -2,26 +2,20 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.processes.Await;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Creates a new service outside the checkout, with the released libraries only, and runs it. */
+/** Follows docs/add-a-service.md outside the checkout, with the released libraries only. */
 @Tag("starter")
 class ReleasedLibrariesIT {
 
@@ -50,13 +44,8 @@ class ReleasedLibrariesIT {
     @TempDir
     static Path folder;
 
-    @AfterAll
-    static void down() {
-        PAYSAGA.discard();
-    }
-
-    @Test
-    void a_new_project_compiles_passes_its_tests_and_runs_beside_the_stack() throws Exception {
+    @BeforeAll
+    static void a_new_project_compiles_and_passes_its_tests() throws Exception {
         Path release = folder.resolve("release");
         Path sources = folder.resolve("sources");
         Repository.copySources(sources);
@@ -85,63 +74,59 @@ class ReleasedLibrariesIT {
                     .allSatisfy(pom -> assertThat(pom).content().doesNotContain("${revision}"));
         }
 
-        Path own = folder.resolve("own-repository");
-        Path settings = Files.writeString(folder.resolve("settings.xml"), settings(release));
-        maven(
-                own,
-                "--settings",
-                settings.toString(),
-                "archetype:generate",
-                "-DoutputDirectory=" + folder,
-                "-DarchetypeGroupId=dev.paysaga",
-                "-DarchetypeArtifactId=saga-service-archetype",
-                "-DarchetypeVersion=" + Repository.version(),
-                "-DgroupId=com.example",
-                "-DartifactId=shipping",
-                "-Dpackage=com.example.shipping");
-        Path project = folder.resolve("shipping");
-        String tests = maven(own, "--settings", settings.toString(), "--file", project.toString(), "verify");
-        assertThat(tests).contains("ReactionsTest", "InterleavingsTest", "ShippingIT");
+        Files.writeString(folder.resolve("settings.xml"), settings(release));
+        assertThat(guide(PAYSAGA).follow("Generate")).contains("ShippingIT");
+    }
 
-        assertThat(PAYSAGA.run("up", "--servers-only").code()).isZero();
-        ProcessBuilder run = new ProcessBuilder(command(
-                        own, "--settings", settings.toString(), "--file", project.toString(), "spring-boot:run"))
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("run.log").toFile());
-        run.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        run.environment().put("PAYSAGA_GUEST_FILE", PAYSAGA.guest().toString());
-        Process service = run.start();
-        try {
-            String token = PAYSAGA.run("token", "--merchant", "acme", "--scope", "shipments:write")
-                    .output()
-                    .strip();
-            boolean created = Await.holds(Duration.ofMinutes(3), () -> createsShipment(token));
-            assertThat(created).as(() -> read(folder.resolve("run.log"))).isTrue();
+    @Test
+    void beside_the_local_stack_an_order_that_cannot_be_shipped_is_refunded_once() throws IOException {
+        PAYSAGA.stack().clear();
+        try (var guide = guide(PAYSAGA)) {
+            PAYSAGA.succeed("up", "--no-archiving");
+            guide.follow("Start it");
+            guide.awaitService(PAYSAGA.stack());
+            guide.follow("Ship an order");
+            guide.follow("Kill it");
+            guide.assertRefundedOnce(PAYSAGA.stack());
         } finally {
-            service.descendants().forEach(ProcessHandle::destroy);
-            service.destroy();
-            service.waitFor();
+            PAYSAGA.discard();
         }
     }
 
-    private static boolean createsShipment(String token) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:8090/v1/shipments"))
-                .timeout(Duration.ofSeconds(10))
-                .header("Authorization", "Bearer " + token)
-                .header("Idempotency-Key", "first")
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(
-                        "{\"orderId\": \"01900000-0000-7000-8000-000000000001\", \"address\": \"New Street 2\"}"))
-                .build();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-            return answer.statusCode() == 200 && answer.body().contains("WAITS_FOR_PAYMENT");
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+    @Nested
+    @ExtendWith(DockerEngine.class)
+    class OnCompose {
+
+        @Test
+        void an_order_that_cannot_be_shipped_is_refunded_once() throws IOException {
+            var paysaga = new CommandLine("released-compose")
+                    .with("COMPOSE_PROJECT_NAME", "paysaga-guide")
+                    .with("PAYSAGA_PROJECT", "paysaga-guide");
+            paysaga.compose("down", "--volumes");
+            paysaga.program("docker", "image", "rm", "paysaga/cli:" + Repository.version());
+            try (var guide = guide(paysaga)) {
+                guide.follow("In containers");
+                guide.assertRefundedOnce(paysaga.containers());
+            } finally {
+                paysaga.program(
+                        "docker",
+                        "compose",
+                        "-p",
+                        ServiceGuide.PROJECT,
+                        "-f",
+                        folder + "/shipping/compose.yaml",
+                        "down",
+                        "--volumes");
+                paysaga.compose("down", "--volumes");
+            }
         }
+    }
+
+    private static ServiceGuide guide(CommandLine paysaga) {
+        return new ServiceGuide(
+                paysaga,
+                folder,
+                String.join(" ", command(folder.resolve("own-repository"), "--settings", folder + "/settings.xml")));
     }
 
     /** Paysaga's libraries come from the release only, all others from the local repository of this build, without the network. */
@@ -177,13 +162,5 @@ class ReleasedLibrariesIT {
         var command = new ArrayList<>(List.of("mvn", "-B", "-Dstyle.color=never", "-Dmaven.repo.local=" + repository));
         command.addAll(List.of(arguments));
         return command;
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            return e.toString();
-        }
     }
 }

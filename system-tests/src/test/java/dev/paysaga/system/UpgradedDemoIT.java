@@ -2,9 +2,15 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.processes.Databases;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,12 +34,47 @@ final class UpgradedDemoIT {
         paysaga.stack().clear();
         String before = paysaga.of(release).succeed("demo", "--once");
 
-        String after = paysaga.succeed("demo", "--once");
+        String after;
+        try {
+            after = paysaga.succeed("demo");
+            assertThatOtherSendersAreAppliedAndReportedOnce(paysaga);
+        } finally {
+            paysaga.discard();
+        }
 
         assertThat(after).contains("the books balance: no difference");
         assertThat(reconciledOrders(after))
                 .as("the orders of both demos; the new one places at least as many as the old one")
                 .isGreaterThanOrEqualTo(2 * reconciledOrders(before));
+    }
+
+    private static void assertThatOtherSendersAreAppliedAndReportedOnce(CommandLine paysaga) {
+        String canceled = Services.json(Map.of(
+                "type",
+                "OrderCanceled",
+                "orderId",
+                UUID.randomUUID().toString(),
+                "merchantId",
+                "other-sender",
+                "reason",
+                "TIMED_OUT"));
+        Databases databases = paysaga.stack().databases();
+
+        CommandLine.Result result =
+                paysaga.program("bash", "-c", "./paysaga publish order.compensations - <<< \"$0$0\"", canceled);
+
+        assertThat(result.code()).as(result.output()).isZero();
+        Awaitility.await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            assertThat(
+                            databases.number(
+                                    "account",
+                                    "select count(*) from outbox where event_type = 'PaymentVoided' and headers ->> 'paysaga_merchant_id' = 'other-sender'"))
+                    .isEqualTo(2);
+            assertThat(databases.number(
+                            "console",
+                            "select count(*) from work_orders where detail like '%saga.admission.other-senders%'"))
+                    .isOne();
+        });
     }
 
     private static int reconciledOrders(String output) {

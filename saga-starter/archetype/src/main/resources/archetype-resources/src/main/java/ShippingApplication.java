@@ -1,20 +1,20 @@
 package ${package};
 
-import dev.paysaga.wire.EventCatalog;
+import dev.paysaga.events.PaymentSaga;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.annotation.Bean;
+import org.springframework.boot.context.ApplicationPidFileWriter;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Sends what was paid for: a shipment is ready when its order is paid and its address is known, in either order. */
 @SpringBootApplication
+@EnableScheduling
+@Import(PaymentSaga.class) // the topics, keys and schemas of Paysaga's events
 public class ShippingApplication {
 
     public static void main(String[] args) {
-        SpringApplication.run(ShippingApplication.class, args);
-    }
-
-    @Bean
-    static EventCatalog eventCatalog() {
-        return new ShippingEvents();
+        var application = new SpringApplication(ShippingApplication.class);
+        application.addListeners(new ApplicationPidFileWriter());
+        application.run(args);
     }
 }

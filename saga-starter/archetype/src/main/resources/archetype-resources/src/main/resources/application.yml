@@ -5,6 +5,9 @@ spring:
 saga:
   # Part of event ids and consumer groups: never change it.
   service-name: ${artifactId}
-  produces: [shipping.events]
+  # ops.events reports parked events to Paysaga's operators.
+  produces: [shipping.events, order.requests, ops.events]
+  # An OrderPaid counts only if order-service has sent it.
+  admission.other-senders: park
 
 management.endpoint.health.show-details: always

@@ -1,0 +1,62 @@
+package ${package};
+
+import dev.paysaga.events.OrderDisputed;
+import dev.paysaga.events.OrderPaid;
+import dev.paysaga.events.OrderRefunded;
+import dev.paysaga.events.OrderRejected;
+import dev.paysaga.events.OrderReviewed;
+import dev.paysaga.events.RefundRequested;
+import dev.paysaga.events.Topics;
+import dev.paysaga.saga.inbox.EventHandler;
+import java.util.UUID;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.stereotype.Component;
+
+/** Records what is known about each order. Each method shares a transaction with the inbox, so it takes effect once. */
+@Component
+record OrderHandlers(JdbcOperations jdbc) {
+
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void paid(OrderPaid order) {
+        String country = order.getMetadata() == null ? null : order.getMetadata().get("country");
+        note(order.getOrderId(), false, order.getAtRisk());
+        jdbc.update("update shipments set paid = true, merchant_id = ?, country = ? where order_id = ?",
+                order.getMerchantId(), country, order.getOrderId());
+    }
+
+    @EventHandler(topic = Topics.ORDER_COMPENSATIONS)
+    void refundRequested(RefundRequested refund) {
+        note(refund.getOrderId(), true, null);
+    }
+
+    /** A refund in the provider's dashboard has no RefundRequested. */
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void refunded(OrderRefunded refund) {
+        note(refund.getOrderId(), true, null);
+    }
+
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void reviewed(OrderReviewed review) {
+        note(review.getOrderId(), false, review.getAtRisk());
+    }
+
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void disputed(OrderDisputed dispute) {
+        note(dispute.getOrderId(), false, !Boolean.FALSE.equals(dispute.getAtRisk()));
+    }
+
+    /** Parks the refusal, which opens a work order: this payer has neither goods nor money. */
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void rejected(OrderRejected refusal) {
+        if (refusal.getChange() != null && Dispatch.REFUND_NO.equals(refusal.getChange().getNumber())) {
+            throw new IllegalStateException("Refund this order by hand: " + refusal);
+        }
+    }
+
+    /** Any event can be the first, because two topics have no common order. A null risk changes nothing. */
+    private void note(UUID orderId, boolean refunded, Boolean atRisk) {
+        jdbc.update("insert into shipments (order_id) values (?) on conflict do nothing", orderId);
+        jdbc.update("update shipments set refunded = refunded or ?, at_risk = coalesce(?, at_risk), changed_at = now()"
+                + " where order_id = ?", refunded, atRisk, orderId);
+    }
+}

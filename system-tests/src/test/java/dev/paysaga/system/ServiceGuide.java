@@ -1,0 +1,121 @@
+package dev.paysaga.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.events.Tail;
+import dev.paysaga.stack.processes.PaymentSystem;
+import dev.paysaga.stack.reconcile.Reconciliation;
+import dev.paysaga.wire.ConfluentWire;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.awaitility.Awaitility;
+
+/** Runs the commands of docs/add-a-service.md. The service is generated into a folder of the test, and gets free ports. */
+final class ServiceGuide implements AutoCloseable {
+
+    static final String PROJECT = "paysaga-guide-shipping";
+
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    private final CommandLine paysaga;
+    private final Path folder;
+    private final String maven;
+
+    /** @param maven replaces {@code mvn}. It finds the libraries, so they are not installed */
+    ServiceGuide(CommandLine paysaga, Path folder, String maven) {
+        this.paysaga = paysaga;
+        this.folder = folder;
+        this.maven = maven;
+    }
+
+    /** Runs the commands below a heading, and returns their output. */
+    String follow(String heading) throws IOException {
+        String section = Stream.of(Files.readString(Repository.ROOT.resolve("docs/add-a-service.md"))
+                        .split("\n## ", -1))
+                .filter(text -> text.lines().findFirst().orElseThrow().contains(heading))
+                .findFirst()
+                .orElseThrow();
+        String script = section.lines()
+                .filter(line -> line.startsWith("    ") && !line.contains("mvn install"))
+                .map(line -> line.replace("compose -f", "compose -p " + PROJECT + " -f")
+                        .replace("..", folder.toString())
+                        .replace("mvn ", maven + " ")
+                        .replace(
+                                "spring-boot:run",
+                                "spring-boot:run >> " + paysaga.variable("PAYSAGA_STATE") + "/shipping.log 2>&1 &")
+                        // A reader ends these with Ctrl-C.
+                        .replace("--from-beginning", "--no-follow"))
+                .collect(Collectors.joining("\n"));
+        CommandLine.Result result =
+                paysaga.program("env", "SERVER_PORT=0", "MANAGEMENT_SERVER_PORT=0", "bash", "-ec", script);
+        assertThat(result.code()).as(result.output()).isZero();
+        return result.output();
+    }
+
+    void awaitService(PaymentSystem system) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", system.bootstrapServers()))) {
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> admin.listTopics().names().get().contains("shipping.events"));
+        }
+    }
+
+    /** K-1 is shipped once, and K-2 is refunded and restocked once. */
+    void assertRefundedOnce(PaymentSystem system) {
+        var services = new Services(system);
+        String token = services.merchant("acme").token();
+        Function<String, JsonNode> order = number -> services.get("order", "/v1/orders?outTradeNo=" + number, token)
+                .body()
+                .at("/orders/0");
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() ->
+                        assertThat(order.apply("K-2").path("status").asText()).isEqualTo("REFUNDED"));
+        String refunded = order.apply("K-2").path("orderId").asText();
+
+        assertThat(system.inFlight().await(PATIENCE).none()).isTrue();
+        assertThat(Reconciliation.of(system).differences()).isEmpty();
+        assertThat(services.get("order", "/v1/orders/" + refunded + "/history", token)
+                        .body()
+                        .toString())
+                .contains("/paysaga/shipping");
+        assertThat(events(system, "inventory.compensations", "StockRestocked")).containsOnlyOnce(refunded);
+        assertThat(events(system, "account.compensations", "RefundCompleted")).containsOnlyOnce(refunded);
+        assertThat(events(system, "shipping.events", "OrderShipped"))
+                .containsOnlyOnce(order.apply("K-1").path("orderId").asText())
+                .doesNotContain(refunded);
+    }
+
+    /** The key of each distinct event. */
+    private static Collection<String> events(PaymentSystem system, String topic, String type) {
+        var keys = new HashMap<String, String>();
+        try (var tail =
+                new Tail(ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), List.of(topic), true)) {
+            tail.readToEnd(seen -> keys.put(seen.id(), seen.type().equals(type) ? seen.key() : ""));
+        }
+        return keys.values();
+    }
+
+    @Override
+    public void close() throws IOException {
+        Path pid = folder.resolve("shipping/application.pid");
+        if (Files.exists(pid)) {
+            ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroyForcibly);
+            Files.delete(pid);
+        }
+    }
+}
