@@ -130,6 +130,12 @@ channels:
     messages:
       OrderRequested:
         $ref: '#/components/messages/OrderRequested'
+      CancelOrder:
+        $ref: '#/components/messages/CancelOrder'
+      CaptureOrder:
+        $ref: '#/components/messages/CaptureOrder'
+      RefundOrder:
+        $ref: '#/components/messages/RefundOrder'
 operations:
   orderSendsOpsEvents:
     action: send
@@ -235,7 +241,10 @@ operations:
     tags:
       - name: order-service
     messages:
+      - $ref: '#/channels/orderRequests/messages/CancelOrder'
+      - $ref: '#/channels/orderRequests/messages/CaptureOrder'
       - $ref: '#/channels/orderRequests/messages/OrderRequested'
+      - $ref: '#/channels/orderRequests/messages/RefundOrder'
   inventorySendsInventoryCompensations:
     action: send
     channel:
@@ -2233,7 +2242,7 @@ components:
           }
     OrderRejected:
       name: OrderRejected
-      summary: 'A requested order was refused before it existed: its content was invalid, or its number is taken by another order. Keyed by merchantId/outTradeNo, since there is no order.'
+      summary: 'A request in order.requests was refused, and had no effect. Keyed by the merchant, a slash, and the order''s number or id.'
       contentType: application/avro
       headers:
         $ref: '#/components/schemas/Headers'
@@ -2244,7 +2253,7 @@ components:
             "type" : "record",
             "name" : "OrderRejected",
             "namespace" : "dev.paysaga.events",
-            "doc" : "A requested order was refused before it existed: its content was invalid, or its number is taken by another order. Keyed by merchantId/outTradeNo, since there is no order.",
+            "doc" : "A request in order.requests was refused, and had no effect. Keyed by the merchant, a slash, and the order's number or id.",
             "fields" : [ {
               "name" : "merchantId",
               "type" : {
@@ -2258,14 +2267,14 @@ components:
                 "type" : "string",
                 "avro.java.string" : "String"
               },
-              "doc" : "The merchant's own number of the order; unique per merchant for ever."
+              "doc" : "The number of the order that was not placed. Empty if a change was refused, because that order is not rejected."
             }, {
               "name" : "reason",
               "type" : {
                 "type" : "string",
                 "avro.java.string" : "String"
               },
-              "doc" : "INVALID_REQUEST or OUT_TRADE_NO_CONFLICT."
+              "doc" : "For an order: INVALID_REQUEST or OUT_TRADE_NO_CONFLICT. For a change: INVALID_REQUEST, CHANGES_DISABLED, NOT_FOUND, or the HTTP problem type in upper case, such as REFUND_EXCEEDS_CAPTURED."
             }, {
               "name" : "detail",
               "type" : {
@@ -2273,6 +2282,47 @@ components:
                 "avro.java.string" : "String"
               },
               "doc" : "What was wrong, field by field, in plain words."
+            }, {
+              "name" : "change",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "RefusedChange",
+                "doc" : "The cancellation, capture or refund that an OrderRejected refuses, as far as it could be read.",
+                "fields" : [ {
+                  "name" : "type",
+                  "type" : {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "CancelOrder, CaptureOrder or RefundOrder, or the unknown type that was sent; empty without one."
+                }, {
+                  "name" : "orderId",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "As in the request.",
+                  "default" : null
+                }, {
+                  "name" : "outTradeNo",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "As in the request.",
+                  "default" : null
+                }, {
+                  "name" : "number",
+                  "type" : [ "null", {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  } ],
+                  "doc" : "The request's captureNo or refundNo.",
+                  "default" : null
+                } ]
+              } ],
+              "doc" : "The refused cancellation, capture or refund; null if the request was to place an order.",
+              "default" : null
             } ]
           }
     OrderPlaced:
@@ -4106,6 +4156,233 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The merchant's name for what is being paid, such as a basket. At most one order with it is payable or paid. Null if there is none.",
+              "default" : null
+            } ]
+          }
+    CancelOrder:
+      name: CancelOrder
+      summary: 'A request to cancel an order that is not confirmed yet; the same as POST /v1/orders/{orderId}/cancel. Published to order.requests by any system.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "CancelOrder",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A request to cancel an order that is not confirmed yet; the same as POST /v1/orders/{orderId}/cancel. Published to order.requests by any system.",
+            "fields" : [ {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order."
+            }, {
+              "name" : "orderId",
+              "type" : [ "null", {
+                "type" : "string",
+                "logicalType" : "uuid"
+              } ],
+              "doc" : "The order's id. Required without outTradeNo.",
+              "default" : null
+            }, {
+              "name" : "outTradeNo",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's own number of the order. Required without orderId; with both, they must name the same order.",
+              "default" : null
+            } ]
+          }
+    CaptureOrder:
+      name: CaptureOrder
+      summary: 'A request to capture an authorized card order; the same as POST /v1/orders/{orderId}/captures. Published to order.requests by any system.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "CaptureOrder",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A request to capture an authorized card order; the same as POST /v1/orders/{orderId}/captures. Published to order.requests by any system.",
+            "fields" : [ {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order."
+            }, {
+              "name" : "orderId",
+              "type" : [ "null", {
+                "type" : "string",
+                "logicalType" : "uuid"
+              } ],
+              "doc" : "The order's id. Required without outTradeNo.",
+              "default" : null
+            }, {
+              "name" : "outTradeNo",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's own number of the order. Required without orderId; with both, they must name the same order.",
+              "default" : null
+            }, {
+              "name" : "captureNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the capture; unique within the order."
+            }, {
+              "name" : "lines",
+              "type" : [ "null", {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "CaptureLine",
+                  "doc" : "The part of an order line that a CaptureOrder captures.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The sku of the order line."
+                  }, {
+                    "name" : "unitPrice",
+                    "type" : [ "null", "long" ],
+                    "doc" : "Selects the line if the order has this sku at several prices.",
+                    "default" : null
+                  }, {
+                    "name" : "quantity",
+                    "type" : [ "null", "long" ],
+                    "doc" : "The units to capture; null for all, or with an amount.",
+                    "default" : null
+                  }, {
+                    "name" : "amount",
+                    "type" : [ "null", "long" ],
+                    "doc" : "The amount to capture of a line without stock, in minor units.",
+                    "default" : null
+                  } ]
+                }
+              } ],
+              "doc" : "The lines to capture; null for the whole order, or with an amount.",
+              "default" : null
+            }, {
+              "name" : "amount",
+              "type" : [ "null", "long" ],
+              "doc" : "The amount to capture of an order without stocked lines, in minor units.",
+              "default" : null
+            } ]
+          }
+    RefundOrder:
+      name: RefundOrder
+      summary: 'A request to refund a paid order; the same as POST /v1/orders/{orderId}/refunds. Published to order.requests by any system.'
+      contentType: application/avro
+      headers:
+        $ref: '#/components/schemas/Headers'
+      payload:
+        schemaFormat: application/vnd.apache.avro;version=1.9.0
+        schema:
+          {
+            "type" : "record",
+            "name" : "RefundOrder",
+            "namespace" : "dev.paysaga.events",
+            "doc" : "A request to refund a paid order; the same as POST /v1/orders/{orderId}/refunds. Published to order.requests by any system.",
+            "fields" : [ {
+              "name" : "merchantId",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant that owns the order."
+            }, {
+              "name" : "orderId",
+              "type" : [ "null", {
+                "type" : "string",
+                "logicalType" : "uuid"
+              } ],
+              "doc" : "The order's id. Required without outTradeNo.",
+              "default" : null
+            }, {
+              "name" : "outTradeNo",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The merchant's own number of the order. Required without orderId; with both, they must name the same order.",
+              "default" : null
+            }, {
+              "name" : "refundNo",
+              "type" : {
+                "type" : "string",
+                "avro.java.string" : "String"
+              },
+              "doc" : "The merchant's own number of the refund; unique within the order, across Kafka and HTTP."
+            }, {
+              "name" : "amount",
+              "type" : [ "null", "long" ],
+              "doc" : "In minor units of the order's currency. Required unless `all` is true.",
+              "default" : null
+            }, {
+              "name" : "all",
+              "type" : "boolean",
+              "doc" : "Refunds all that is left, and restocks all units that are left. It excludes amount and restock.",
+              "default" : false
+            }, {
+              "name" : "reason",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "Free text of up to 500 characters.",
+              "default" : null
+            }, {
+              "name" : "restock",
+              "type" : [ "null", {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RestockLine",
+                  "doc" : "Units of one product that a refund puts back on the shelf.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units that come back; at least 1."
+                  } ]
+                }
+              } ],
+              "doc" : "The units that go back into stock.",
+              "default" : null
+            }, {
+              "name" : "alreadyReturned",
+              "type" : [ "null", "long" ],
+              "doc" : "What the sender knows to be returned or pending. If more has gone back, nothing is refunded.",
+              "default" : null
+            }, {
+              "name" : "replaces",
+              "type" : [ "null", {
+                "type" : "map",
+                "values" : "long",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The failed refunds that this one retries, each with its part of the amount; empty for a new return.",
               "default" : null
             } ]
           }
