@@ -12,7 +12,6 @@ import dev.paysaga.order.domain.request.RefundRequest;
 import dev.paysaga.order.domain.request.Validation;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +27,7 @@ record JsonChanges(JsonMapper json) {
     static final List<String> TYPES = List.of("CancelOrder", "CaptureOrder", "RefundOrder");
 
     /** What HTTP has in its path. */
-    record Target(@Nullable UUID orderId, @Nullable String outTradeNo) {}
+    record Target(@Nullable String orderId, @Nullable String outTradeNo) {}
 
     /**
      * @param body without type and merchant

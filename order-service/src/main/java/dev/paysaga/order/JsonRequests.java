@@ -62,11 +62,15 @@ final class JsonRequests implements PlainRecordDecoder {
     /** The request as its Avro record, or the {@link OrderRejected} to publish. */
     @Override
     public SpecificRecord decode(String topic, @Nullable String header, byte[] value) {
-        String declared = header != null && JsonChanges.TYPES.contains(header) ? header : PLACE;
-        String type = member(value, TYPE).map(JsonRequests::knownType).orElse(declared);
+        String declared = header != null && isRequest(header) ? header : null;
+        // In an order, another "type" is an unknown field.
+        String type = member(value, TYPE)
+                .map(JsonRequests::knownType)
+                .filter(given -> isRequest(given) || member(value, "currency").isEmpty() || looksLikeChange(value))
+                .orElse(requireNonNullElse(declared, PLACE));
         Validation<SpecificRecord> request;
         try {
-            request = declared.equals(PLACE) || declared.equals(type)
+            request = declared == null || declared.equals(type)
                     ? read(type, value)
                     : Validation.invalid(TYPE, "must not differ from the header ce_type, " + declared);
         } catch (JacksonException e) {
@@ -77,6 +81,10 @@ final class JsonRequests implements PlainRecordDecoder {
             case Validation.Valid<SpecificRecord>(SpecificRecord event) -> event;
             case Validation.Invalid<SpecificRecord> invalid -> rejected(type, value, invalid.violations());
         };
+    }
+
+    private static boolean isRequest(String type) {
+        return type.equals(PLACE) || JsonChanges.TYPES.contains(type);
     }
 
     /** As for the header, the simple or full name in any case. An unknown type is returned unchanged. */
@@ -98,7 +106,7 @@ final class JsonRequests implements PlainRecordDecoder {
             return Validation.invalid(MERCHANT, "is required, as text in quotes");
         }
         String merchant = body.remove(MERCHANT).asString();
-        if (body.path(TYPE).isString()) {
+        if (body.path(TYPE).isString() && knownType(body.path(TYPE).asString()).equals(type)) {
             body.remove(TYPE);
         }
         if (!type.equals(PLACE) || looksLikeChange(value)) {

@@ -57,6 +57,7 @@ class JsonOrdersIT extends OrderTestBase {
             "EUR"          | "EUR", "amount": 6
             "EUR"          | "EUR", "notifyUrl": "http://shop.example/own"
             "EUR"          | "EUR", "notifyUrl": "https://u:p@shop.example/own"
+            "EUR"          | "EUR", "type": "sale"
             "currency"     | "curency"
             "T-1"          | ""
             "T-1"          | 1001

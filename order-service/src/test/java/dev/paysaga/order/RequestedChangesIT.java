@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.PaymentAuthorized;
 import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundOrder;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.RefusedChange;
@@ -217,6 +218,29 @@ class RequestedChangesIT extends OrderTestBase {
     }
 
     @Test
+    void neither_a_malformed_order_id_in_avro_nor_an_empty_record_holds_up_the_corrected_request() throws Exception {
+        UUID id = paid();
+
+        receive(
+                new byte[0],
+                wire.encode(Topics.ORDER_REQUESTS, all(id).setOrderId("T-1").build()),
+                wire.encode(Topics.ORDER_REQUESTS, all(id).build()));
+
+        assertThat(refusals()).map(OrderRejected::getDetail).containsExactly("orderId must be a UUID");
+        assertThat(refunds(id)).containsExactly("R-1 600 2");
+    }
+
+    @Test
+    void a_refund_of_all_stays_a_repetition_after_an_earlier_refund_has_failed() throws Exception {
+        UUID id = paid();
+        receive(change("RefundOrder", "'refundNo': 'R-0', 'amount': 100"));
+        poll(all(id).build(), new RefundFailed(id, merchant, "R-0", "EUR", 100L, "INSUFFICIENT_FUNDS"));
+
+        assertThat(poll(all(id).build())).isEmpty();
+        assertThat(refunds(id)).containsExactly("R-0 100 0", "R-1 500 2");
+    }
+
+    @Test
     void changes_are_refused_by_default() throws Exception {
         UUID id = paid();
         var changes = new RequestedChanges(
@@ -236,7 +260,7 @@ class RequestedChangesIT extends OrderTestBase {
     private RefundOrder.Builder all(UUID id) {
         return RefundOrder.newBuilder()
                 .setMerchantId(merchant)
-                .setOrderId(id)
+                .setOrderId(id.toString())
                 .setRefundNo("R-1")
                 .setAll(true);
     }

@@ -193,7 +193,7 @@ public final class PaymentSaga implements EventCatalog {
     }
 
     /** With the number, it has the key of its OrderRequested, and so cannot overtake that. */
-    private static EventRoute change(String merchantId, @Nullable String outTradeNo, @Nullable UUID orderId) {
+    private static EventRoute change(String merchantId, @Nullable String outTradeNo, @Nullable String orderId) {
         return orderNumber(ORDER_REQUESTS, merchantId, numberOrId(outTradeNo, orderId));
     }
 
@@ -203,8 +203,8 @@ public final class PaymentSaga implements EventCatalog {
                 : rejected.getOutTradeNo();
     }
 
-    private static String numberOrId(@Nullable String outTradeNo, @Nullable Object orderId) {
-        return outTradeNo != null ? outTradeNo : orderId == null ? "" : orderId.toString();
+    private static String numberOrId(@Nullable String outTradeNo, @Nullable String orderId) {
+        return outTradeNo != null ? outTradeNo : orderId == null ? "" : orderId;
     }
 
     private static EventRoute orderNumber(String topic, String merchantId, String outTradeNo) {

@@ -35,7 +35,7 @@ final class PaymentSagaTest {
             assertThat(route.aggregateId()).isEqualTo(SOME_ID.toString());
             assertThat(route.headers()).isEmpty();
         } else if (event instanceof CancelOrder || event instanceof CaptureOrder || event instanceof RefundOrder) {
-            assertThat(route.aggregateId()).isEqualTo("merchantId/" + SOME_ID);
+            assertThat(route.aggregateId()).isEqualTo("merchantId/orderId");
             event.put(event.getSchema().getField("outTradeNo").pos(), "outTradeNo");
             assertThat(saga.route(event)).isEqualTo(saga.route(example(OrderRequested.getClassSchema())));
         } else {

@@ -66,7 +66,15 @@ class EventCommandsIT {
         String edited = line.replace("R-300", "R-2").replaceFirst("\"id\":\"[^\"]*\",", "");
 
         assertThat(publish("order.compensations", List.of(line), 0)).contains("account-service dropped 1 duplicate");
-        for (String madeUp : List.of(edited, edited.replace("/paysaga/order", "/shop"))) {
+        String ofOtherEvent = CardShop.sql(
+                        "order",
+                        "select id from outbox where aggregate_id = ? and event_type = 'OrderPaid'",
+                        shop.orderId)
+                .getFirst();
+        for (String madeUp : List.of(
+                edited,
+                "{\"id\":\"" + ofOtherEvent + "\"," + edited.substring(1),
+                edited.replace("/paysaga/order", "/shop"))) {
             assertThat(publish("order.compensations", List.of(madeUp), 1))
                     .contains("send RefundOrder to order.requests", "--as order", "Nothing was published");
         }

@@ -7,15 +7,19 @@ import dev.paysaga.stack.events.Publisher.Receipt;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Sql;
 import dev.paysaga.stack.processes.StackFailure;
+import dev.paysaga.wire.ConfluentWire;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
 
 /** Copies of a service's events, with the consumers whose inboxes have their ids before the copies are published. */
 final class Duplicates {
@@ -33,31 +37,35 @@ final class Duplicates {
         this.records = records;
         for (String service :
                 records.stream().flatMap(this::consumers).distinct().toList()) {
-            known.put(
+            var ids = new HashSet<String>();
+            query(
                     service,
-                    ids(
-                            service,
-                            "select event_id from inbox where consumer = '" + service
-                                    + "' and event_id = any(?::uuid[])"));
+                    "select event_id from inbox where consumer = '" + service + "' and event_id = any(?::uuid[])",
+                    row -> ids.add(row.getString(1)));
+            known.put(service, ids);
         }
     }
 
     /**
      * An edited line of {@code tail} has the service's source, so its consumers would apply it.
      *
-     * @throws StackFailure if a record has that source, and an id that is unknown
+     * @throws StackFailure if a consumer would apply a record with that source, and the service's outbox lacks that very event
      */
-    void requireOriginals(String source) throws SQLException {
+    void requireOriginals(String source, ConfluentWire wire) throws SQLException {
         String producer = source.substring(source.lastIndexOf('/') + 1);
-        Set<String> published = ids(producer, "select id from outbox where id = any(?::uuid[])");
-        known.values().forEach(published::addAll);
+        var published = new HashMap<String, SpecificRecord>();
+        query(
+                producer,
+                "select id, payload from outbox where id = any(?::uuid[])",
+                row -> published.put(row.getString(1), wire.decode(row.getBytes(2))));
         for (Outgoing record : records) {
+            boolean dropped = consumers(record)
+                    .allMatch(service -> known.getOrDefault(service, Set.of()).contains(record.id()));
             if (record.source().equals(source)
-                    && !published.contains(record.id())
-                    && consumers(record).findAny().isPresent()) {
-                throw new StackFailure(record.type() + " " + record.id()
-                        + " is in no outbox or inbox, so it would be applied as a new event of "
-                        + producer + "-service. "
+                    && !dropped
+                    && !Objects.equals(record.event(), published.get(record.id()))) {
+                throw new StackFailure("The outbox of " + producer + "-service has no such " + record.type()
+                        + ", so it would be applied as a new event. "
                         + new PaymentSaga().requestInsteadOf(record.type()).orElseThrow()
                         + ". To play that service, add --as " + producer + ". Nothing was published.");
             }
@@ -88,15 +96,14 @@ final class Duplicates {
                 .map(group -> group.substring(0, group.indexOf('.')));
     }
 
-    private Set<String> ids(String service, String query) throws SQLException {
+    /** @param query takes the records' ids */
+    private void query(String service, String query, Sql.Row reader) throws SQLException {
         Object wanted = records.stream()
                 .map(Outgoing::id)
                 .filter(id -> id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
                 .toArray(String[]::new);
-        var found = new HashSet<String>();
         try (Connection database = databases.connect(service)) {
-            Sql.each(database, query, List.of(wanted), row -> found.add(row.getString(1)));
+            Sql.each(database, query, List.of(wanted), reader);
         }
-        return found;
     }
 }

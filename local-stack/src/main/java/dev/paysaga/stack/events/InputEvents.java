@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paysaga.events.CaptureOrder;
 import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.RefundOrder;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -71,6 +73,14 @@ record InputEvents(
         }
         var headers = new LinkedHashMap<>(record.headers());
         TailLine.restoreHeaders(line, headers);
+        boolean recognizable = headers.containsKey(CloudEventHeaders.ID)
+                && headers.containsKey(CloudEventHeaders.SOURCE)
+                && source == null;
+        if (!recognizable && (record.event() instanceof RefundOrder || record.event() instanceof CaptureOrder)) {
+            throw new WrongEvent("without its original id and source, this " + record.type()
+                    + " would be decided again, and paid even if it was refused"
+                    + " and replaced. To send it as a new request, publish only its event, with its type");
+        }
         return record.with(line.has("key") ? line.path("key").textValue() : record.key(), headers);
     }
 }

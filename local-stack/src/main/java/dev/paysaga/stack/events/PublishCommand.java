@@ -69,7 +69,7 @@ public final class PublishCommand extends PaysagaCommand {
         // The whole input is read first, so that an error in it publishes nothing.
         List<Outgoing> records = read(new InputEvents(topic, new RegisteredAvro(system.registryUrl()), key, source()));
         SenderCheck.check(system.ports(), topic, records).ifPresent(this::note);
-        Duplicates duplicates = duplicates(system, records);
+        Duplicates duplicates = duplicates(system, wire, records);
         List<Receipt> receipts;
         try (var publisher = new Publisher(wire, system.bootstrapServers())) {
             receipts = publisher.publish(topic, records);
@@ -136,7 +136,7 @@ public final class PublishCommand extends PaysagaCommand {
     }
 
     /** Null unless lines of tail have the source of the topic's service. */
-    private @Nullable Duplicates duplicates(PaymentSystem system, List<Outgoing> records) {
+    private @Nullable Duplicates duplicates(PaymentSystem system, ConfluentWire wire, List<Outgoing> records) {
         String owner = new PaymentSaga().senderOf(topic).orElse(null);
         if (sender != null
                 || owner == null
@@ -145,9 +145,9 @@ public final class PublishCommand extends PaysagaCommand {
         }
         try {
             var duplicates = new Duplicates(system.databases(), topic, records);
-            duplicates.requireOriginals(owner);
+            duplicates.requireOriginals(owner, wire);
             return duplicates;
-        } catch (SQLException e) {
+        } catch (SQLException | RegistryUnavailable e) {
             throw unavailable(e);
         }
     }

@@ -83,7 +83,8 @@ public final class Publisher implements AutoCloseable {
     record Receipt(int partition, long offset, String traceId) {}
 
     private ProducerRecord<String, byte[]> record(String topic, Outgoing event) {
-        var record = new ProducerRecord<>(topic, event.key(), event.value().apply(wire));
+        var record = new ProducerRecord<String, byte[]>(
+                topic, event.key(), event.value().apply(wire));
         event.headers().forEach((name, value) -> header(record, name, value));
         if (event.key() != null) {
             header(record, CloudEventHeaders.SUBJECT, event.key());

@@ -1,6 +1,7 @@
 package dev.paysaga.stack.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paysaga.wire.ConfluentWire;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -76,5 +78,14 @@ class TailLineTest {
                         Instant.EPOCH.toString(),
                         "own",
                         "x"));
+    }
+
+    @Test
+    void a_refund_that_the_inbox_could_not_recognize_is_not_copied() throws Exception {
+        var line = (ObjectNode) JsonEvents.JSON.readTree("""
+                {"id": null, "source": "", "type": "RefundOrder", "event": {"merchantId": "m", "outTradeNo": "1", "refundNo": "R", "all": true}}""");
+
+        assertThatThrownBy(() -> new InputEvents("order.requests", avro, null, null).read(line))
+                .hasMessageContaining("would be decided again");
     }
 }

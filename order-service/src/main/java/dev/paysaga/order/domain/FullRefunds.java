@@ -11,7 +11,7 @@ public final class FullRefunds {
     private FullRefunds() {}
 
     /**
-     * Its amount depends on when it arrives. So it repeats a refund with its number if that refund covers all that would be left without it.
+     * Its amount depends on when it arrives. So it repeats a refund with its number if that refund has left nothing.
      *
      * @param requested its amount and units are replaced by what is left
      * @param alreadyReturned as in {@link RefundReactions#request(RefundTerms, Long, Order)}
@@ -34,10 +34,14 @@ public final class FullRefunds {
         return RefundReactions.request(with(requested, now.refundable(), unitsLeft(now)), alreadyReturned, now);
     }
 
+    /** What failed refunds have freed since does not count, or a repetition would be told to use a new number. */
     private static boolean coversTheRest(Refund refund, Order now) {
-        return refund.status().isClaimed()
-                ? now.refundable() < 1 && (refund.reported() || unitsLeft(now).isEmpty())
-                : refund.amount() >= now.refundable();
+        long freed = now.refunds().stream()
+                .filter(any -> !any.status().isClaimed())
+                .mapToLong(Refund::amount)
+                .reduce(0, Math::addExact);
+        return now.refundable() <= freed
+                && (freed > 0 || refund.reported() || unitsLeft(now).isEmpty());
     }
 
     private static List<RestockLine> unitsLeft(Order now) {

@@ -61,7 +61,7 @@ public record ChangeRequest(
         if (about.getOrderId() == null && about.getOutTradeNo() == null) {
             check.reject("orderId", "is required without outTradeNo");
         }
-        UUID orderId = about.getOrderId() == null ? null : UUID.fromString(about.getOrderId());
+        UUID orderId = about.getOrderId() == null ? null : check.uuid("orderId", about.getOrderId());
         OrderNumber number = about.getOutTradeNo() == null
                 ? null
                 : new OrderNumber(merchant, check.number("outTradeNo", about.getOutTradeNo()));
@@ -116,9 +116,9 @@ public record ChangeRequest(
     public static RefusedChange describe(SpecificRecord event) {
         String type = event.getSchema().getName();
         return switch (event) {
-            case CancelOrder e -> new RefusedChange(type, text(e.getOrderId()), e.getOutTradeNo(), null);
-            case CaptureOrder e -> new RefusedChange(type, text(e.getOrderId()), e.getOutTradeNo(), e.getCaptureNo());
-            case RefundOrder e -> new RefusedChange(type, text(e.getOrderId()), e.getOutTradeNo(), e.getRefundNo());
+            case CancelOrder e -> new RefusedChange(type, e.getOrderId(), e.getOutTradeNo(), null);
+            case CaptureOrder e -> new RefusedChange(type, e.getOrderId(), e.getOutTradeNo(), e.getCaptureNo());
+            case RefundOrder e -> new RefusedChange(type, e.getOrderId(), e.getOutTradeNo(), e.getRefundNo());
             default -> throw new IllegalArgumentException(type + " changes no order");
         };
     }
@@ -140,9 +140,5 @@ public record ChangeRequest(
 
     private static @Nullable String shorten(@Nullable String given) {
         return given == null ? null : Validator.shorten(given);
-    }
-
-    private static @Nullable String text(@Nullable UUID id) {
-        return id == null ? null : id.toString();
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,14 @@ final class Validator {
         return text.codePointCount(0, text.length()) <= Names.LONGEST
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, Names.LONGEST - 1)) + REPLACEMENT;
+    }
+
+    UUID uuid(String field, String value) {
+        if (!value.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            reject(field, "must be a UUID");
+            return new UUID(0, 0);
+        }
+        return UUID.fromString(value);
     }
 
     String currency(String field, @Nullable String value) {

@@ -38,7 +38,7 @@ record Dispatch(JdbcClient jdbc, TransactionOperations transaction, EventPublish
     private void dispatch(Shipment order) {
         if ("AQ".equalsIgnoreCase(order.country())) {
             // One refund number is one refund, however often it is sent.
-            events.publish(RefundOrder.newBuilder().setMerchantId(order.merchantId()).setOrderId(order.orderId())
+            events.publish(RefundOrder.newBuilder().setMerchantId(order.merchantId()).setOrderId(order.orderId().toString())
                     .setRefundNo(REFUND_NO).setAll(true).setReason("No carrier serves Antarctica").build());
         } else {
             events.publish("shipping.events", order.orderId(), new OrderShipped(order.orderId(), order.merchantId()));

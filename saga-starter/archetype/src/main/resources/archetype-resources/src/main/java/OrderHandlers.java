@@ -2,6 +2,7 @@ package ${package};
 
 import dev.paysaga.events.OrderDisputed;
 import dev.paysaga.events.OrderPaid;
+import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.OrderReviewed;
@@ -11,6 +12,7 @@ import dev.paysaga.saga.inbox.EventHandler;
 import java.util.UUID;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
+import org.springframework.util.Assert;
 
 /** Records what is known about each order. Each method shares a transaction with the inbox, so it takes effect once. */
 @Component
@@ -45,12 +47,19 @@ record OrderHandlers(JdbcOperations jdbc) {
         note(dispute.getOrderId(), false, !Boolean.FALSE.equals(dispute.getAtRisk()));
     }
 
-    /** Parks the refusal, which opens a work order: this payer has neither goods nor money. */
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void rejected(OrderRejected refusal) {
-        if (refusal.getChange() != null && Dispatch.REFUND_NO.equals(refusal.getChange().getNumber())) {
-            throw new IllegalStateException("Refund this order by hand: " + refusal);
-        }
+        parkIfOurs(refusal.getChange() == null ? null : refusal.getChange().getNumber(), refusal);
+    }
+
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void refundFailed(OrderRefundFailed failure) {
+        parkIfOurs(failure.getRefundNo(), failure.getReason());
+    }
+
+    /** A parked event opens a work order: this payer has neither goods nor money. */
+    private static void parkIfOurs(String refundNo, Object reason) {
+        Assert.state(!Dispatch.REFUND_NO.equals(refundNo), () -> "Neither shipped nor refunded: " + reason);
     }
 
     /** Any event can be the first, because two topics have no common order. A null risk changes nothing. */

@@ -95,6 +95,9 @@ final class ValueDecoder {
                 return new Unusable(String.valueOf(e.getMessage()), false);
             }
         }
+        if (plain != null && plain.topics().contains(topic) && (value == null || value.length == 0)) {
+            return new Unusable("a record without a value is no event", false);
+        }
         return avro(topic, type, value);
     }
 

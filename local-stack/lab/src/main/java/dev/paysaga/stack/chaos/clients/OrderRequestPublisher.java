@@ -12,7 +12,6 @@ import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.wire.ConfluentWire;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -95,7 +94,7 @@ public final class OrderRequestPublisher implements AutoCloseable {
     String refund(String orderId, Terms terms, String refundNo, long amount, long units) throws InterruptedException {
         var builder = RefundOrder.newBuilder()
                 .setMerchantId(terms.merchant())
-                .setOrderId(UUID.fromString(orderId))
+                .setOrderId(orderId)
                 .setRefundNo(refundNo);
         RefundOrder request = amount == terms.amount() && units == terms.quantity()
                 ? builder.setAll(true).build()
