@@ -4184,9 +4184,9 @@ components:
               "name" : "orderId",
               "type" : [ "null", {
                 "type" : "string",
-                "logicalType" : "uuid"
+                "avro.java.string" : "String"
               } ],
-              "doc" : "The order's id. Required without outTradeNo.",
+              "doc" : "The order's UUID. Required without outTradeNo. It is plain text, so that a malformed one gets a refusal.",
               "default" : null
             }, {
               "name" : "outTradeNo",
@@ -4223,9 +4223,9 @@ components:
               "name" : "orderId",
               "type" : [ "null", {
                 "type" : "string",
-                "logicalType" : "uuid"
+                "avro.java.string" : "String"
               } ],
-              "doc" : "The order's id. Required without outTradeNo.",
+              "doc" : "The order's UUID. Required without outTradeNo. It is plain text, so that a malformed one gets a refusal.",
               "default" : null
             }, {
               "name" : "outTradeNo",
@@ -4309,9 +4309,9 @@ components:
               "name" : "orderId",
               "type" : [ "null", {
                 "type" : "string",
-                "logicalType" : "uuid"
+                "avro.java.string" : "String"
               } ],
-              "doc" : "The order's id. Required without outTradeNo.",
+              "doc" : "The order's UUID. Required without outTradeNo. It is plain text, so that a malformed one gets a refusal.",
               "default" : null
             }, {
               "name" : "outTradeNo",
