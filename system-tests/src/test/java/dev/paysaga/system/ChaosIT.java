@@ -37,6 +37,7 @@ class ChaosIT {
         assertThat(steps.output().replaceAll(" +", " "))
                 .contains(
                         "order POST /v1/orders ok ok ok",
+                        "order RefundOrder ok ok ok",
                         "account provider's response: PaymentCaptured ok ok ok",
                         "inventory PaymentDeclined ok ok ok",
                         "notification OrderRefunded ok n/a ok");
