@@ -65,6 +65,9 @@ final class ReactionTable {
             "account CAPTURING",
             "account refund PENDING");
 
+    /** Explored as the merchant's commands, which call the same decisions at any moment, and not as records. */
+    static final Set<String> MERCHANT_COMMANDS = Set.of("CancelOrder", "CaptureOrder", "RefundOrder");
+
     private ReactionTable() {}
 
     static Set<Cell> all() {
@@ -93,6 +96,7 @@ final class ReactionTable {
         return service.topics().stream()
                 .filter(topic -> !topic.equals(Topics.OPS_EVENTS))
                 .flatMap(topic -> service.received(topic).stream())
+                .filter(event -> !MERCHANT_COMMANDS.contains(event))
                 .toList();
     }
 
