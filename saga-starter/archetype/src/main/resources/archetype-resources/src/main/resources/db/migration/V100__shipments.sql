@@ -1,13 +1,9 @@
 -- The starter's own tables are V1 to V99.
 create table shipments (
-    order_id    uuid primary key,
-    merchant_id text,
-    country     text,
-    paid        boolean     not null default false,
-    refunded    boolean     not null default false, -- also in part, or only requested
-    at_risk     boolean     not null default false,
-    dispatched  boolean     not null default false, -- shipped, or its refund was requested
-    changed_at  timestamptz not null default now()
+    order_id    uuid        not null,
+    merchant_id text        not null,
+    state       smallint    not null, -- Shipment.Status
+    address     text,
+    updated_at  timestamptz not null default now(),
+    primary key (order_id, merchant_id)
 );
-
-create index shipments_due on shipments (changed_at) where paid and not (refunded or at_risk or dispatched);
