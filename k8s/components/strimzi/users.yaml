@@ -7,15 +7,15 @@ spec:
   authorization:
     type: simple
     acls:
-      - { resource: { type: topic, name: order., patternType: prefix }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: ops.commands }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: order., patternType: prefix }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: ops.commands }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read, DescribeConfigs] }
       - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Read] }
       - { resource: { type: topic, name: account., patternType: prefix }, operations: [Read] }
       - { resource: { type: group, name: order., patternType: prefix }, operations: [Read] }
-      - { resource: { type: topic, name: order.requests }, operations: [DescribeConfigs, AlterConfigs] }
-      - { resource: { type: topic, name: ops.commands }, operations: [DescribeConfigs, AlterConfigs] }
+      - { resource: { type: topic, name: order.requests }, operations: [AlterConfigs] }
+      - { resource: { type: topic, name: ops.commands }, operations: [AlterConfigs] }
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
@@ -25,9 +25,9 @@ spec:
   authorization:
     type: simple
     acls:
-      - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read, DescribeConfigs] }
       - { resource: { type: topic, name: order.events }, operations: [Read] }
       - { resource: { type: topic, name: order.compensations }, operations: [Read] }
       - { resource: { type: topic, name: account.compensations }, operations: [Read] }
@@ -41,9 +41,9 @@ spec:
   authorization:
     type: simple
     acls:
-      - { resource: { type: topic, name: account., patternType: prefix }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: account., patternType: prefix }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read, DescribeConfigs] }
       - { resource: { type: topic, name: order.events }, operations: [Read] }
       - { resource: { type: topic, name: order.compensations }, operations: [Read] }
       - { resource: { type: topic, name: inventory.events }, operations: [Read] }
@@ -58,8 +58,8 @@ spec:
   authorization:
     type: simple
     acls:
-      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read, DescribeConfigs] }
       - { resource: { type: topic, name: order.events }, operations: [Read] }
       - { resource: { type: group, name: notification., patternType: prefix }, operations: [Read] }
 ---
@@ -71,12 +71,12 @@ spec:
   authorization:
     type: simple
     acls:
-      - { resource: { type: topic, name: ops.commands }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read] }
-      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read] }
+      - { resource: { type: topic, name: ops.commands }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: ops.events }, operations: [Create, Write, Read, DescribeConfigs] }
+      - { resource: { type: topic, name: paysaga.repairs }, operations: [Create, Write, Read, DescribeConfigs] }
       - { resource: { type: topic, name: order., patternType: prefix }, operations: [Read] }
       - { resource: { type: topic, name: inventory., patternType: prefix }, operations: [Read] }
       - { resource: { type: topic, name: account., patternType: prefix }, operations: [Read] }
       - { resource: { type: group, name: console, patternType: prefix }, operations: [Read] }
-      - { resource: { type: topic, name: ops.commands }, operations: [DescribeConfigs, AlterConfigs] }
+      - { resource: { type: topic, name: ops.commands }, operations: [AlterConfigs] }
       - { resource: { type: group, name: "*" }, operations: [Describe] }

@@ -468,7 +468,7 @@ class DamageIT {
             assertThat(doctor.code()).isEqualTo(1);
             assertThat(doctor.output().replaceAll(" +", " "))
                     .contains("failure backup The last attempt failed (the disk is full)", "BACKUP_FAILING")
-                    .contains("ok services", "ok clocks", "ok slots", "ok notifications", " provider ")
+                    .contains("ok services", "ok clocks", "ok slots", "ok topics", "ok notifications", " provider ")
                     .doesNotContain("Cannot check");
 
             String resolved = openWorkOrder("console", "kind = 'BACKUP_FAILING'") + " was resolved with SETTLED";

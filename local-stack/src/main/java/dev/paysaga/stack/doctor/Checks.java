@@ -1,6 +1,7 @@
 package dev.paysaga.stack.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.stack.client.OperatorClient;
 import dev.paysaga.stack.doctor.domain.Finding;
 import dev.paysaga.stack.doctor.domain.HostRules;
@@ -11,6 +12,7 @@ import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.Sql;
 import dev.paysaga.stack.processes.StackFailure;
+import dev.paysaga.wire.internal.TopicStates;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -146,12 +148,19 @@ final class Checks {
         if (provider != null) {
             report.add("clocks", "the provider at " + provider, () -> providerClock(URI.create(provider)));
         }
+        report.addAll("topics", "kafka", this::topics);
         report.addAll("provider", "account", this::providers);
         report.addAll("backup", Databases.primary(Databases.CONSOLE), this::backup);
         report.add(
                 "notifications",
                 "notification",
                 () -> ServiceRules.notifications(get("notification", "v1/webhook-endpoints")));
+    }
+
+    private List<Finding> topics() {
+        try (var states = new TopicStates(Map.of("bootstrap.servers", system.bootstrapServers()))) {
+            return ServiceRules.topics(states.retentions(PaymentSaga.topics()));
+        }
     }
 
     private List<Finding> processes() {

@@ -5,6 +5,7 @@ import static dev.paysaga.stack.doctor.domain.Finding.ok;
 import static dev.paysaga.stack.doctor.domain.Finding.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.wire.internal.TopicRetention;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +20,20 @@ public final class ServiceRules {
     /** A tenth of max_slot_wal_keep_size, at which PostgreSQL gives up the slot. */
     private static final long LONGEST_LAG_BYTES = 100L << 20;
 
+    /** The default of {@code saga.outbox.retention}. */
+    private static final Duration OUTBOX_RETENTION = Duration.ofDays(3);
+
     private ServiceRules() {}
+
+    public static List<Finding> topics(List<TopicRetention> topics) {
+        List<Finding> problems = topics.stream()
+                .flatMap(topic -> topic
+                        .problem(OUTBOX_RETENTION)
+                        .map(text -> topic.compacted() ? Finding.failure(text) : Finding.warning(text))
+                        .stream())
+                .toList();
+        return Finding.orOk(problems, "No topic is compacted, limited in size or kept too briefly.");
+    }
 
     /** @param walStatus as in pg_replication_slots */
     public record Slot(boolean active, @Nullable String walStatus, long lagBytes) {}

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
+import picocli.CommandLine.Command;
 
 /** The Kafka broker with the topics of the saga. */
 public final class KafkaProcess implements StackProcess {
@@ -149,7 +150,8 @@ public final class KafkaProcess implements StackProcess {
             Set<String> present = admin.listTopics().names().get(60, TimeUnit.SECONDS);
             List<NewTopic> missing = PaymentSaga.topics().stream()
                     .filter(topic -> !present.contains(topic))
-                    .map(topic -> new NewTopic(topic, Optional.of(PARTITIONS), Optional.empty()))
+                    .map(topic -> new NewTopic(topic, Optional.of(PARTITIONS), Optional.empty())
+                            .configs(Map.of("cleanup.policy", "delete")))
                     .toList();
             admin.createTopics(missing).all().get(60, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -6,7 +6,7 @@ import java.time.Duration;
  * Whether events are delivered between this service and Kafka: the relay sends the outbox, and the consumers process what the
  * topics hold. A job that cancels what was not answered in time asks this first, since the answer may wait unread.
  *
- * <p>Other services and parked events have no influence on it.
+ * <p>Parked events have no influence on it. Other services have one only while they repair events that Kafka has lost.
  */
 public interface Delivery {
 

@@ -118,10 +118,11 @@ final class EventBatch<W> {
         spans.end(succeeded);
     }
 
-    /** To be called when the transaction has committed. */
-    void report(InboxMetrics metrics) {
+    /** To be called when the transaction has committed. Returns how many events were not in the inbox. */
+    int report(InboxMetrics metrics) {
         ParkingLot.report(newlyParked);
         metrics.batch(received, notInInbox, toPark.size(), newlyParked.size(), refusals);
+        return notInInbox;
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -57,7 +58,8 @@ public final class InboxProcessor implements Reprocessor {
     private final InboxMetrics metrics;
     private final InboxTable inbox;
     private final ParkingLot parkingLot;
-    private final IgnoredTypes ignored = new IgnoredTypes();
+    private final IgnoredTypes ignored;
+    private final IntConsumer newEvents;
 
     /** Makes the batch of one attempt, given the events to park with the reason of each. */
     private final Function<Map<UUID, String>, EventBatch<?>> newBatch;
@@ -78,23 +80,32 @@ public final class InboxProcessor implements Reprocessor {
         this.metrics = new InboxMetrics(meters);
         this.inbox = new InboxTable(jdbc, consumer);
         this.parkingLot = parkingLot;
+        this.ignored = new IgnoredTypes();
+        this.newEvents = count -> {};
         this.newBatch =
                 poisoned -> new EventBatch<>(consumer, participant, jdbc, inbox, parkingLot, outbox, traces, poisoned);
     }
 
-    private InboxProcessor(InboxProcessor original, TransactionOperations transaction) {
+    private InboxProcessor(InboxProcessor original, TransactionOperations transaction, IntConsumer newEvents) {
         this.participant = original.participant;
         this.reader = original.reader;
         this.transaction = transaction;
         this.metrics = original.metrics;
         this.inbox = original.inbox;
         this.parkingLot = original.parkingLot;
+        this.ignored = original.ignored;
+        this.newEvents = newEvents;
         this.newBatch = original.newBatch;
     }
 
     /** The same processor with other transactions, such as those of a recovery. */
     public InboxProcessor in(TransactionOperations other) {
-        return new InboxProcessor(this, other);
+        return new InboxProcessor(this, other, newEvents);
+    }
+
+    /** The same processor, which reports after each commit how many events were not in the inbox. */
+    public InboxProcessor counting(IntConsumer counter) {
+        return new InboxProcessor(this, transaction, counter);
     }
 
     /** The decodable events of these records, by {@link ReceivedEvent#id()}. */
@@ -190,7 +201,7 @@ public final class InboxProcessor implements Reprocessor {
     private void commit(List<InboxRecord> records, Map<UUID, String> poisoned, PollPosition position) {
         EventBatch<?> batch = newBatch.apply(poisoned);
         attempt(batch, () -> transaction.executeWithoutResult(status -> batch.process(records, position)));
-        batch.report(metrics);
+        newEvents.accept(batch.report(metrics));
     }
 
     @Override

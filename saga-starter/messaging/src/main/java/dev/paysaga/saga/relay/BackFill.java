@@ -1,37 +1,33 @@
 package dev.paysaga.saga.relay;
 
 import dev.paysaga.saga.jdbc.SynchronousCommit;
-import dev.paysaga.saga.relay.Resends.Plan;
+import dev.paysaga.saga.repair.internal.ResendPlan;
+import dev.paysaga.saga.repair.internal.Resends;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends, by query, every outbox row that may not have been relayed: those of transactions at or above the watermark. This one path
  * covers every way in which the stream can miss rows: a slot that was dropped, recreated, advanced or lost, or created after them.
  *
- * <p>It also sends all retained rows of topics that have lost events ({@link Resends}).
+ * <p>It also sends the rows that Kafka has lost ({@link Resends}).
  *
  * <p>The order of {@code seq} is the order of commits for the rows of one aggregate. They are inserted while its row is locked, so the
  * second transaction draws its numbers after the first has committed. All rows come from one snapshot, and a snapshot that shows a row
  * also shows the earlier rows of its key.
  */
 final class BackFill {
-
-    private static final String NOT_PROVEN =
-            "select " + OutboxRow.COLUMNS + " from outbox where tx >= (select watermark from relay_state)";
 
     private static final int FETCH_SIZE = 500;
 
@@ -64,55 +60,48 @@ final class BackFill {
      * @throws SQLException if the database fails
      */
     long run() throws SQLException {
-        Plan plan = resends.begin();
-        if (plan == null) {
-            return send(Set.of(), publisher::send);
-        }
-
-        var oldest = new HashMap<String, Instant>();
-        publisher.requireOffsetsFrom(plan.topics());
-        long rows = send(plan.topics().keySet(), row -> {
-            Instant created = Instant.parse(row.time());
-            oldest.merge(row.topic(), created, BinaryOperator.minBy(Comparator.naturalOrder()));
-            publisher.send(
-                    row, plan.topics().containsKey(row.topic()) ? plan.time().sentBy(created) : null);
-        });
-        publisher.requireOffsetsFrom(Map.of());
-        resends.done(plan, oldest);
-        return rows;
-    }
-
-    /** @param wholeTopics of these, all rows are sent */
-    private long send(Set<String> wholeTopics, Consumer<OutboxRow> sender) throws SQLException {
+        Map<String, ResendPlan> plans =
+                resends.begin().stream().collect(Collectors.toMap(ResendPlan::topic, plan -> plan));
         long rows = 0;
-        try (Connection connection = database.connect("relay back-fill")) {
+        try (Connection connection = database.connect("relay back-fill");
+                Statement sql = connection.createStatement()) {
             before = Snapshot.current(connection);
+            String query = query(sql, plans.values());
             // The driver uses the fetch size only inside a transaction.
             connection.setAutoCommit(false);
-            try (PreparedStatement query = connection.prepareStatement(
-                    NOT_PROVEN + (wholeTopics.isEmpty() ? "" : " or topic = any(?)") + " order by seq")) {
-                if (!wholeTopics.isEmpty()) {
-                    query.setObject(1, wholeTopics.toArray(String[]::new));
-                }
-                query.setFetchSize(FETCH_SIZE);
-                try (ResultSet result = query.executeQuery()) {
-                    awaitStandbys();
-                    waiting.begin(ReaderWait.KAFKA);
-                    while (result.next()) {
-                        OutboxRow row = OutboxRow.read(result);
-                        sender.accept(row);
-                        if (sent.size() < REMEMBERED_IDS) {
-                            sent.add(row.id());
-                        }
-                        if (++rows % FETCH_SIZE == 0) {
-                            publisher.awaitAcknowledgements();
-                        }
+            sql.setFetchSize(FETCH_SIZE);
+            try (ResultSet result = sql.executeQuery(query)) {
+                awaitStandbys();
+                waiting.begin(ReaderWait.KAFKA);
+                while (result.next()) {
+                    OutboxRow row = OutboxRow.read(result);
+                    ResendPlan plan = plans.get(row.topic());
+                    if (plan != null && !result.getBoolean("unproven") && !plan.includes(row.aggregateId())) {
+                        continue;
+                    }
+                    publisher.send(row, plan == null ? Map.of() : plan.add(Instant.parse(row.time())));
+                    if (sent.size() < REMEMBERED_IDS) {
+                        sent.add(row.id());
+                    }
+                    if (++rows % FETCH_SIZE == 0) {
+                        publisher.awaitAcknowledgements();
                     }
                 }
             }
         }
         publisher.awaitAcknowledgements();
+        plans.values().forEach(resends::done);
         return rows;
+    }
+
+    /** The watermark is a literal: with a subquery, the planner expects a third of all rows, and scans the whole outbox. */
+    private static String query(Statement sql, Collection<ResendPlan> plans) throws SQLException {
+        try (ResultSet state = sql.executeQuery("select watermark from relay_state")) {
+            String unproven = state.next() ? "tx >= '" + state.getString(1) + "'" : "false";
+            String lost = plans.stream().map(plan -> " or " + plan.condition()).collect(Collectors.joining());
+            return "select %s, %s as unproven from outbox where %s%s order by seq"
+                    .formatted(OutboxRow.COLUMNS, unproven, unproven, lost);
+        }
     }
 
     /** Waits until a failover cannot lose a row of the query's snapshot. For the stream, the server does this. */

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.relay;
 
+import dev.paysaga.saga.repair.internal.Resends;
 import dev.paysaga.saga.trace.Traces;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -209,8 +210,8 @@ public final class OutboxRelay implements SmartLifecycle {
                 // that it is due.
                 while (!stopped()) {
                     // A follower has a producer, too, so that it can send at once when it takes over.
-                    try (var publisher =
-                            new Publisher(kafka, cloudEvents, topics, traces, metrics.published(), metrics.refused())) {
+                    try (var publisher = new Publisher(
+                            kafka, cloudEvents, topics, resends, traces, metrics.published(), metrics.refused())) {
                         if (awaitLeadership(connection, publication)) {
                             lead(connection, publication, publisher);
                         }

@@ -1,7 +1,6 @@
 package dev.paysaga.saga.relay;
 
-import dev.paysaga.saga.relay.internal.Resend;
-import dev.paysaga.saga.relay.internal.TopicState;
+import dev.paysaga.saga.repair.internal.Resends;
 import dev.paysaga.saga.trace.Spans;
 import dev.paysaga.saga.trace.TraceSpan;
 import dev.paysaga.saga.trace.Traces;
@@ -18,7 +17,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -42,23 +40,25 @@ final class Publisher implements AutoCloseable {
 
     private final CloudEvents cloudEvents;
     private final ProducedTopics topics;
+    private final Resends resends;
     private final Traces traces;
     private final Counter published;
     private final Counter refused;
     private final KafkaProducer<byte[], byte[]> producer;
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile Map<String, TopicState> earlierStates = Map.of();
 
     Publisher(
             Map<String, Object> kafka,
             CloudEvents cloudEvents,
             ProducedTopics topics,
+            Resends resends,
             Traces traces,
             Counter published,
             Counter refused) {
         this.cloudEvents = cloudEvents;
         this.topics = topics;
+        this.resends = resends;
         this.traces = traces;
         this.published = published;
         this.refused = refused;
@@ -72,12 +72,7 @@ final class Publisher implements AutoCloseable {
      * @throws KafkaException if the producer is closed or broken
      * @throws IllegalStateException if Kafka refused an earlier row
      */
-    void send(OutboxRow row) {
-        send(row, null);
-    }
-
-    /** @param firstSentBy see {@link Resend#FIRST_SENT_BY}; null for no such header */
-    void send(OutboxRow row, @Nullable Instant firstSentBy) {
+    void send(OutboxRow row, Map<String, String> headers) {
         throwFailure();
         if (row.payload() == null
                 || row.payload().length == 0
@@ -89,35 +84,19 @@ final class Publisher implements AutoCloseable {
         }
         topics.awaitCreated(row.topic(), closed);
         ProducerRecord<byte[], byte[]> record = cloudEvents.record(row);
-        if (firstSentBy != null) {
-            record.headers().add(Resend.FIRST_SENT_BY, firstSentBy.toString().getBytes(StandardCharsets.UTF_8));
-        }
+        headers.forEach((name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
         TraceSpan span = span(row, record);
         producer.send(record, (metadata, e) -> {
             if (e != null) {
                 span.fail(e.getClass().getSimpleName());
                 failure.compareAndSet(null, e);
-            } else {
+            } else if (resends.acknowledged(metadata)) {
                 published.increment();
-                requireNew(metadata);
+            } else {
+                failure.compareAndSet(null, new KafkaException("it was acknowledged with the old offset " + metadata));
             }
             span.end();
         });
-    }
-
-    /**
-     * Counts a row as refused if Kafka acknowledges it with an offset below these ends. A new cluster hands out producer ids again, so it
-     * can take a batch for a repetition of one that an earlier producer has sent, and drop it.
-     */
-    void requireOffsetsFrom(Map<String, TopicState> topics) {
-        earlierStates = topics;
-    }
-
-    private void requireNew(RecordMetadata stored) {
-        TopicState earlier = earlierStates.get(stored.topic());
-        if (earlier != null && stored.offset() < earlier.ends().getOrDefault(stored.partition(), 0L)) {
-            failure.compareAndSet(null, new KafkaException("it was acknowledged with the old offset " + stored));
-        }
     }
 
     /** Starts when the row was written, so that it shows the time in the outbox. */

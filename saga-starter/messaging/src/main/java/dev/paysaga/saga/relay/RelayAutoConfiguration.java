@@ -3,17 +3,15 @@ package dev.paysaga.saga.relay;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.paysaga.saga.AccessCheck;
+import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.MinimumVersions;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.SagaAutoConfiguration;
-import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.SagaSwitch;
-import dev.paysaga.saga.relay.internal.ProducerSettings;
-import dev.paysaga.saga.relay.internal.RepairConfiguration;
-import dev.paysaga.saga.relay.internal.RepairTopic;
-import dev.paysaga.saga.relay.internal.TopicStates;
+import dev.paysaga.saga.repair.internal.LostTopics;
+import dev.paysaga.saga.repair.internal.RepairConfiguration;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.wire.EventCatalog;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -83,7 +81,7 @@ public final class RelayAutoConfiguration {
         RelayDatabase database = owner.as(
                 Objects.requireNonNull(role.username(), "saga.relay.username"),
                 Objects.requireNonNullElse(role.password(), ""));
-        Map<String, Object> kafka = ProducerSettings.of(context);
+        Map<String, Object> kafka = KafkaSettings.ofProducers(context);
         var metrics = new RelayMetrics(meters);
         var relay = new OutboxRelay(
                 database,
@@ -100,15 +98,8 @@ public final class RelayAutoConfiguration {
     }
 
     @Bean
-    LostTopics sagaLostTopics(
-            SagaProperties saga, RepairTopic repairs, SagaDatabase database, ApplicationContext context) {
-        return new LostTopics(
-                CloudEvents.source(saga.serviceName()),
-                saga.produces(),
-                saga.outbox().retention(),
-                new TopicStates(ProducerSettings.of(context)),
-                repairs,
-                database.jdbc());
+    LostTopics sagaLostTopics(SagaProperties saga, ApplicationContext context) {
+        return new LostTopics(CloudEvents.source(saga.serviceName()), saga, context);
     }
 
     @Bean
@@ -117,7 +108,7 @@ public final class RelayAutoConfiguration {
                 "outbox-topic-check",
                 Duration.ofSeconds(1),
                 FirstRun.AFTER_START,
-                () -> lostTopics.check(relay.state()));
+                () -> lostTopics.check(relay.state() == RelayState.FOLLOWER));
     }
 
     @Bean

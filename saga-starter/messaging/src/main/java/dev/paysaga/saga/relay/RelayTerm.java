@@ -7,6 +7,7 @@ import dev.paysaga.saga.relay.Watermark.Mark;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +132,7 @@ final class RelayTerm implements ChangeStream.Listener {
             waiting.begin(ReaderWait.SYNCHRONOUS_STANDBY);
             visibility.awaitVisible(next.transaction());
             waiting.begin(ReaderWait.KAFKA);
-            publisher.send(next.row());
+            publisher.send(next.row(), Map.of());
             watermark.rowsRelayed();
         }
         long ended = System.nanoTime();

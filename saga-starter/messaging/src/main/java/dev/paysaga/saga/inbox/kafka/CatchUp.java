@@ -1,10 +1,12 @@
 package dev.paysaga.saga.inbox.kafka;
 
+import dev.paysaga.wire.internal.MergedRecords;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.PollPosition;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
-import dev.paysaga.saga.inbox.kafka.PositionChanges.End;
 import dev.paysaga.saga.jdbc.RoundTrip;
+import dev.paysaga.saga.repair.internal.GroupWatch;
+import dev.paysaga.saga.repair.internal.Position;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,37 +26,19 @@ import org.springframework.transaction.support.TransactionOperations;
 /**
  * Processes again the events that a restored database lacks although the consumer groups have passed them, before the consumers
  * start. All topics are read together in the order of time. A consumer would read topic after topic, and process events long
- * before their causes. Partitions with a gap are left to their {@link GapRepair}.
+ * before their causes. Partitions with a gap are left to their repair.
+ *
+ * @param settings of the application's Kafka consumers
+ * @param batchSize events in one transaction at most
  */
-final class CatchUp {
+record CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> settings, int batchSize) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
-    private final InboxProcessor processor;
-    private final List<Group> lanes;
-    private final Map<String, Object> settings;
-    private final int batchSize;
-
     /** @param readAgain counts events */
-    record Group(GroupWatch watch, LongConsumer readAgain) {
-
-        LanePositions positions() {
-            return watch.positions().table();
-        }
-    }
-
-    /**
-     * @param settings of the application's Kafka consumers
-     * @param batchSize events in one transaction at most
-     */
-    CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> settings, int batchSize) {
-        this.processor = processor;
-        this.lanes = List.copyOf(lanes);
-        this.settings = settings;
-        this.batchSize = batchSize;
-    }
+    record Group(GroupWatch watch, LanePositions positions, LongConsumer readAgain) {}
 
     /**
      * Returns when the database has the effects of all events that the groups have passed. Can be called again after a failure.
@@ -106,27 +90,24 @@ final class CatchUp {
             InboxProcessor processing, Map<TopicPartition, Position> starts, Map<TopicPartition, Long> ends) {
         var offsets = new HashMap<TopicPartition, Long>();
         starts.forEach((partition, start) -> offsets.put(partition, start.next()));
-        try (var consumer = MergedRecords.consumer(settings, Map.of())) {
-            var records = new MergedRecords(consumer, offsets, ends);
-            for (var batch = records.next(batchSize); !batch.isEmpty(); batch = records.next(batchSize)) {
-                var next = new HashMap<TopicPartition, Long>();
-                for (ConsumerRecord<byte[], byte[]> event : batch) {
-                    next.put(new TopicPartition(event.topic(), event.partition()), event.offset() + 1);
-                }
-                processing.process(withoutRepeats(batch), () -> {}, new PollPosition() {
-                    @Override
-                    public void compare() {}
-
-                    @Override
-                    public void compare(RoundTrip trip) {}
-
-                    @Override
-                    public void store(RoundTrip trip) {
-                        lanes.forEach(lane -> lane.positions().store(steps(lane, starts, next), trip));
-                    }
-                });
+        MergedRecords.read(settings, offsets, ends, batchSize, batch -> {
+            var next = new HashMap<TopicPartition, Long>();
+            for (ConsumerRecord<byte[], byte[]> event : batch) {
+                next.put(new TopicPartition(event.topic(), event.partition()), event.offset() + 1);
             }
-        }
+            processing.process(withoutRepeats(batch), () -> {}, new PollPosition() {
+                @Override
+                public void compare() {}
+
+                @Override
+                public void compare(RoundTrip trip) {}
+
+                @Override
+                public void store(RoundTrip trip) {
+                    lanes.forEach(lane -> lane.positions().store(steps(lane, starts, next), trip));
+                }
+            });
+        });
     }
 
     private List<ConsumerRecord<byte[], byte[]>> withoutRepeats(List<ConsumerRecord<byte[], byte[]>> batch) {
@@ -157,10 +138,8 @@ final class CatchUp {
         lane.watch().inspect();
         var known = new HashMap<>(lane.watch().positions().known());
         known.values().removeIf(Position::held);
-        for (End end : lane.watch().positions().ends()) {
-            known.computeIfPresent(
-                    end.partition(), (partition, stored) -> stored.next() < end.offset() ? stored : null);
-        }
+        known.entrySet()
+                .removeIf(at -> at.getValue().next() >= lane.watch().positions().end(at.getKey()));
         if (known.isEmpty()) {
             return Map.of();
         }

@@ -95,6 +95,16 @@ final class CompensationLimit {
         }
     }
 
+    /** Gives back the time of events that {@link #await} let through and that were no work, such as duplicates. */
+    void refund(int events) {
+        lock.lock();
+        try {
+            paidUntil -= perSecond == 0 ? 0 : events * SECOND / perSecond;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Forward events are processed now: for a second from now on, compensations get only their share of the time. */
     void forwardEvents() {
         forwardEventsAt = System.nanoTime();

@@ -4,6 +4,7 @@ import dev.paysaga.saga.AccessCheck;
 import dev.paysaga.saga.IntegrationProperties;
 import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.PeriodicTask;
+import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.Delivery;
@@ -16,12 +17,16 @@ import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.saga.recovery.Recovery;
 import dev.paysaga.saga.relay.OutboxRelay;
-import dev.paysaga.saga.relay.internal.TopicStates;
+import dev.paysaga.saga.repair.internal.GapWatch;
+import dev.paysaga.saga.repair.internal.RepairActivity;
+import dev.paysaga.saga.repair.internal.RepairConfiguration;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventCatalog;
+import dev.paysaga.wire.internal.TopicStates;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,11 +45,12 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.kafka.core.KafkaAdmin;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /** The beans that consume events from Kafka. The inbox's auto-configuration imports them. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AccessCheckProperties.class)
-@Import(GapConfiguration.class)
+@Import(RepairConfiguration.class)
 public final class ConsumerConfiguration {
 
     private static final String ENABLED = "saga.consumer.enabled";
@@ -106,15 +112,35 @@ public final class ConsumerConfiguration {
             ObjectProvider<Participant<?>> participant,
             InboxProcessor processor,
             SagaDatabase database,
-            TopicStates states,
+            GapWatch gaps,
             LaneContainers lanes) {
         return new LaneRecovery(
                 properties,
                 Participants.combine(Participants.of(participant)),
                 processor,
                 database.jdbc(),
-                states,
+                gaps,
                 lanes.catchUp());
+    }
+
+    @Bean
+    GapWatch sagaGapWatch(SagaProperties saga, PlatformTransactionManager transactions, ApplicationContext context) {
+        return new GapWatch(saga, transactions, context);
+    }
+
+    @Bean
+    RecordingConsumers sagaRecordingConsumers(GapWatch gaps, SagaDatabase database, SagaProperties saga) {
+        return new RecordingConsumers(gaps, database.jdbc(), saga.consumer());
+    }
+
+    /** Lanes get no repair before the rest of their database has caught up. */
+    @Bean
+    PeriodicTask sagaGapCheck(GapWatch gaps, TopicCreation creation, TopicStates states, ConsumerLifecycle consumers) {
+        return new PeriodicTask("saga-gap-check", Duration.ofSeconds(1), FirstRun.AFTER_INTERVAL, () -> {
+            if (consumers.isListening() || consumers.lanes().isEmpty()) {
+                gaps.check(creation.topics(), () -> creation.runIfAnyIsMissing(states));
+            }
+        });
     }
 
     @Bean
@@ -188,6 +214,7 @@ public final class ConsumerConfiguration {
                 ObjectProvider<InboxProcessor> processor,
                 CompensationLimit limit,
                 GapWatch gaps,
+                SagaDatabase database,
                 ObjectProvider<Recovery> recovery,
                 ApplicationContext context,
                 ObjectProvider<MeterRegistry> meters) {
@@ -197,6 +224,7 @@ public final class ConsumerConfiguration {
                     processor.getObject(),
                     limit,
                     gaps,
+                    database.jdbc(),
                     () -> recovery.ifAvailable(Recovery::begin),
                     KafkaSettings.ofConsumers(context),
                     meters.getIfAvailable(SimpleMeterRegistry::new));
@@ -221,10 +249,11 @@ public final class ConsumerConfiguration {
         @Bean
         @Lazy
         @ConditionalOnMissingBean
-        Delivery sagaDelivery(ObjectProvider<OutboxRelay> relay, LaneContainers lanes, KafkaAdmin admin) {
+        Delivery sagaDelivery(
+                ObjectProvider<OutboxRelay> relay, LaneContainers lanes, RepairActivity repairs, KafkaAdmin admin) {
             OutboxRelay here = relay.getIfAvailable();
             return DeliveryWatch.start(
-                    lanes::areConsuming,
+                    () -> !repairs.isUnderWay() && lanes.areConsuming(),
                     here == null ? () -> 0 : here::lagSeconds,
                     GroupProgress.of(lanes),
                     admin.getConfigurationProperties());

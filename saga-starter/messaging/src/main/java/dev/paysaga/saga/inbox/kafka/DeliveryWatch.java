@@ -73,7 +73,7 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
     }
 
     /**
-     * @param listening whether the consumers have started, and wait for no lost events. Before that a restored database catches up with the groups
+     * @param listening whether the consumers have started, and no service waits for lost events. Before that a restored database catches up with the groups
      * @param relayLagSeconds how far the relay is behind, in whichever replica it runs
      * @param kafka settings of an admin client
      */
@@ -95,7 +95,7 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
     void look() {
         long now = System.nanoTime();
         if (!listening.getAsBoolean()) {
-            fails(now, "this service does not consume all its topics; /actuator/health shows what it waits for");
+            fails(now, "lost events are being repaired, or this service does not consume; see /actuator/health");
             return;
         }
         try {

@@ -6,6 +6,8 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.LaneContainer;
+import dev.paysaga.saga.repair.internal.GapWatch;
+import dev.paysaga.saga.repair.internal.GroupWatch;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,6 +21,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.MicrometerConsumerListener;
@@ -82,6 +85,7 @@ record LaneContainers(
             InboxProcessor processor,
             CompensationLimit limit,
             GapWatch gaps,
+            JdbcOperations jdbc,
             Runnable databaseReplaced,
             Map<String, Object> consumerSettings,
             MeterRegistry meters) {
@@ -92,12 +96,18 @@ record LaneContainers(
             Set<String> ofLane = participant.topics().getOrDefault(lane, Set.of());
             topics.addAll(ofLane);
             if (!ofLane.isEmpty()) {
-                GroupWatch watch = gaps.addLane(
-                        group(properties, lane), ofLane, records -> lane.run(() -> processor.process(records)));
+                GroupWatch watch = gaps.add(
+                        group(properties, lane), ofLane, records -> lane.run(() -> processor.process(records)), null);
+                var positions = new LanePositions(jdbc, group(properties, lane));
                 Counter readAgain = readAgain(lane, meters);
                 var progress = new LaneProgress(
-                        lane, watch.positions(), BUSY_COMPARISON_INTERVAL, databaseReplaced, readAgain::increment);
-                groups.add(new CatchUp.Group(watch, readAgain::increment));
+                        lane,
+                        watch.positions(),
+                        positions,
+                        BUSY_COMPARISON_INTERVAL,
+                        databaseReplaced,
+                        readAgain::increment);
+                groups.add(new CatchUp.Group(watch, positions, readAgain::increment));
                 int maxPollRecords = properties.consumer().maxPollRecords();
                 int maxPoll = lane == Lane.COMPENSATION ? limit.limitPoll(maxPollRecords) : maxPollRecords;
                 var listener = new LaneListener(lane, processor, limit, progress, watch, new Pacer(maxPoll));

@@ -6,12 +6,14 @@ import dev.paysaga.saga.inbox.FailureClassifier;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
+import dev.paysaga.saga.repair.internal.GroupWatch;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -70,12 +72,14 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
             switch (lane) {
                 // Counts only events that concern this service: effects of compensations are among the forward events,
                 // and would slow down the compensations.
-                case FORWARD -> process(poll, limit::forwardEvents);
+                case FORWARD -> process(processor, poll, limit::forwardEvents);
                 case COMPENSATION -> {
                     limit.await(poll.size());
                     began = System.nanoTime();
-                    process(poll, () -> {});
-                    limit.took(System.nanoTime() - began);
+                    var fresh = new AtomicInteger();
+                    process(processor.counting(fresh::addAndGet), poll, () -> {});
+                    limit.refund(poll.size() - fresh.get());
+                    limit.took(fresh.get() == 0 ? 0 : System.nanoTime() - began);
                 }
             }
             partitions(poll).forEach(failures::remove);
@@ -95,9 +99,9 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
         }
     }
 
-    private void process(List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
+    private void process(InboxProcessor inbox, List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
         List<Step> steps = progress.steps(poll);
-        lane.run(() -> processor.process(watch.withoutRepeats(poll), beforeWork, progress.position(steps)));
+        lane.run(() -> inbox.process(watch.withoutRepeats(poll), beforeWork, progress.position(steps)));
         progress.processed(steps);
     }
 

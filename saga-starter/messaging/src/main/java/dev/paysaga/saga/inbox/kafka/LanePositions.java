@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The table {@code lane_positions}: the offset up to which the database has the effects, for each partition of one lane. */
-final class LanePositions {
+record LanePositions(JdbcOperations jdbc, String lane) {
 
     /** The partitions whose position is lower than confirmed, or was set or deleted since the lane was placed by it. */
     private static final String BEHIND = """
@@ -46,15 +46,6 @@ final class LanePositions {
     /** Compares and stores in one statement. */
     private static final String ADVANCE = "with stored as (" + STORE + ")\n" + BEHIND;
 
-    private final JdbcOperations jdbc;
-    private final String lane;
-
-    /** @param lane the consumer group */
-    LanePositions(JdbcOperations jdbc, String lane) {
-        this.jdbc = jdbc;
-        this.lane = lane;
-    }
-
     /**
      * The progress in one partition.
      *
@@ -67,21 +58,6 @@ final class LanePositions {
         Step withoutProgress() {
             return new Step(partition, generation, confirmed, confirmed);
         }
-    }
-
-    String lane() {
-        return lane;
-    }
-
-    Map<TopicPartition, Position> stored() {
-        Map<TopicPartition, Position> stored = new HashMap<>();
-        jdbc.query(
-                "select * from lane_positions where lane = ?",
-                row -> {
-                    stored.put(new TopicPartition(row.getString("topic"), row.getInt("partition")), Position.read(row));
-                },
-                lane);
-        return stored;
     }
 
     /** Stores the ends of a catch-up, so that it is continued after a restart. */

@@ -6,6 +6,7 @@ import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.PollPosition;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
+import dev.paysaga.saga.repair.internal.GroupPositions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,12 +73,13 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     LaneProgress(
             Lane lane,
             GroupPositions group,
+            LanePositions positions,
             Duration comparisonInterval,
             Runnable databaseReplaced,
             LongConsumer readAgain) {
         this.lane = lane;
         this.group = group;
-        this.positions = group.table();
+        this.positions = positions;
         this.placement = new Placement(group);
         this.comparisonInterval = comparisonInterval;
         this.databaseReplaced = databaseReplaced;

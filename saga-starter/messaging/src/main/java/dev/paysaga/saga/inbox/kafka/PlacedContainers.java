@@ -1,5 +1,6 @@
 package dev.paysaga.saga.inbox.kafka;
 
+import dev.paysaga.wire.internal.MergedRecords;
 import dev.paysaga.saga.SagaProperties;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,17 +24,8 @@ final class PlacedContainers {
 
     /** The application's settings, with those that such a consumer needs. */
     static Map<String, Object> settings(Map<String, Object> ofApplication) {
-        var settings = new HashMap<>(ofApplication);
+        Map<String, Object> settings = MergedRecords.strict(ofApplication);
         settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
-        settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        // Kafka's default would deliver the records of aborted transactions.
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_COMMITTED.toString());
-        // A reset would skip or repeat records unnoticed.
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-        // The broker would create a deleted topic with its own number of partitions.
-        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         return settings;
     }
 

@@ -2,6 +2,8 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
 import dev.paysaga.saga.inbox.kafka.LaneListener.Failure;
+import dev.paysaga.saga.repair.internal.GroupPositions;
+import dev.paysaga.saga.repair.internal.Position;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +44,6 @@ final class Placement {
 
     private final Map<TopicPartition, Failure> waiting = new ConcurrentHashMap<>();
     private final Set<TopicPartition> newlyAssigned = ConcurrentHashMap.newKeySet();
-    private final Map<TopicPartition, Long> diverged = new ConcurrentHashMap<>();
 
     Placement(GroupPositions positions) {
         this.positions = positions;
@@ -81,8 +83,13 @@ final class Placement {
 
     /** Pauses partitions whose offsets the broker has refused. They are placed again a moment later. */
     void refused(Consumer<?, ?> consumer, InvalidOffsetException refusal) {
-        if (refusal instanceof LogTruncationException) {
-            refusal.partitions().forEach(partition -> diverged.putIfAbsent(partition, generation(partition)));
+        if (refusal instanceof OffsetOutOfRangeException range) {
+            range.offsetOutOfRangePartitions().forEach((partition, offset) -> {
+                if (generations.get(partition) instanceof Long generation) {
+                    positions.refused(
+                            partition, generation, range instanceof LogTruncationException ? Long.MAX_VALUE : offset);
+                }
+            });
         }
         Set<TopicPartition> assigned = refusal.partitions().stream()
                 .filter(consumer.assignment()::contains)
@@ -119,9 +126,11 @@ final class Placement {
                 } else if (position.held()) {
                     newlyAssigned.remove(partition);
                     waits(partition, "Kafka has lost events of " + partition + ", and their publisher has been asked");
-                } else if (ofGroup.get(partition) instanceof Long offset) {
+                } else if (ofGroup.get(partition) instanceof Long offset
+                        && position.next() <= positions.end(partition)) {
                     resume(consumer, partition, Math.max(offset, position.first()), position);
                 } else {
+                    // Also if it seems to be beyond the end: only a fetch there can prove a truncation.
                     resume(consumer, partition, position.next(), position);
                     moved.put(partition, new OffsetAndMetadata(position.next()));
                 }
@@ -154,12 +163,8 @@ final class Placement {
     /** Kafka deletes a group's offsets with their topic. So only while it has them, the topic needs no inspection first. */
     private Map<TopicPartition, Position> stored(
             Collection<TopicPartition> partitions, Map<TopicPartition, Long> ofGroup) {
-        var replaced = new HashMap<>(diverged);
-        if (!replaced.isEmpty()) {
-            positions.diverged(replaced);
-            replaced.forEach(diverged::remove);
-        }
-        if (ofGroup.keySet().containsAll(partitions)) {
+        if (ofGroup.keySet().containsAll(partitions)
+                && partitions.stream().allMatch(one -> positions.end(one) < Long.MAX_VALUE)) {
             Map<TopicPartition, Position> stored = positions.read();
             if (stored.keySet().containsAll(partitions)) {
                 return stored;

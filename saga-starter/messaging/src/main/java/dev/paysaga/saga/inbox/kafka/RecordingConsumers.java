@@ -3,11 +3,14 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.DatabaseBehind;
 import dev.paysaga.saga.inbox.Lane;
+import dev.paysaga.saga.repair.internal.GapWatch;
+import dev.paysaga.saga.repair.internal.GroupWatch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
@@ -22,10 +25,12 @@ public final class RecordingConsumers {
     private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(5);
 
     private final GapWatch gaps;
+    private final JdbcOperations jdbc;
     private final SagaProperties.Consumer backOff;
 
-    RecordingConsumers(GapWatch gaps, SagaProperties.Consumer backOff) {
+    RecordingConsumers(GapWatch gaps, JdbcOperations jdbc, SagaProperties.Consumer backOff) {
         this.gaps = gaps;
+        this.jdbc = jdbc;
         this.backOff = backOff;
     }
 
@@ -46,8 +51,14 @@ public final class RecordingConsumers {
                 Objects.requireNonNull(properties.getMessageListener(), "the message listener");
         Set<String> topics = Set.of(Objects.requireNonNull(properties.getTopics(), "the topics"));
 
-        GroupWatch watch = gaps.addRecorder(group, topics, listener::onMessage, topicReplaced);
-        var progress = new LaneProgress(Lane.FORWARD, watch.positions(), COMPARISON_INTERVAL, () -> {}, events -> {});
+        GroupWatch watch = gaps.add(group, topics, listener::onMessage, topicReplaced);
+        var progress = new LaneProgress(
+                Lane.FORWARD,
+                watch.positions(),
+                new LanePositions(jdbc, group),
+                COMPARISON_INTERVAL,
+                () -> {},
+                events -> {});
         properties.setMessageListener((BatchMessageListener<byte[], byte[]>) poll -> {
             listener.onMessage(poll);
             try {

@@ -1,8 +1,8 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
-import dev.paysaga.saga.relay.internal.TopicStates;
 import dev.paysaga.wire.AdminClients;
+import dev.paysaga.wire.internal.TopicStates;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,42 +35,27 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Topics to which others write get {@code message.timestamp.type=LogAppendTime}. Kafka deletes records by their timestamp, and
  * one from a sender that writes seconds instead of milliseconds would be deleted within minutes.
+ *
+ * @param topics those that must exist
+ * @param owned those of them that this service writes to, and may configure
+ * @param open tells whether others write to a topic, too
  */
-final class TopicCreation {
+record TopicCreation(
+        Map<String, Object> adminSettings,
+        Set<String> topics,
+        Collection<String> owned,
+        Predicate<String> open,
+        int partitions,
+        short replicationFactor) {
 
     private static final int TIMEOUT_SECONDS = 10;
 
+    private static final String POLICY = TopicConfig.CLEANUP_POLICY_CONFIG;
+    private static final String DELETE = TopicConfig.CLEANUP_POLICY_DELETE;
     private static final String TIMESTAMP_TYPE = TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG;
     private static final String LOG_APPEND_TIME = "LogAppendTime";
 
     private static final Logger log = LoggerFactory.getLogger(TopicCreation.class);
-
-    private final Map<String, Object> adminSettings;
-    private final Set<String> topics;
-    private final Set<String> owned;
-    private final Predicate<String> open;
-    private final int partitions;
-    private final short replicationFactor;
-
-    /**
-     * @param topics those that must exist
-     * @param owned those of them that this service writes to, and may configure
-     * @param open tells whether others write to a topic, too
-     */
-    TopicCreation(
-            Map<String, Object> adminSettings,
-            Collection<String> topics,
-            Collection<String> owned,
-            Predicate<String> open,
-            int partitions,
-            short replicationFactor) {
-        this.adminSettings = adminSettings;
-        this.topics = new TreeSet<>(topics);
-        this.owned = new TreeSet<>(owned);
-        this.open = open;
-        this.partitions = partitions;
-        this.replicationFactor = replicationFactor;
-    }
 
     /** @throws KafkaException if the broker cannot be reached or refuses */
     void run() throws InterruptedException {
@@ -92,7 +77,7 @@ final class TopicCreation {
     /** Creates topics that were deleted while the service runs, as when Kafka has lost its data. */
     void runIfAnyIsMissing(TopicStates states) {
         try {
-            if (states.isAnyMissing(topics)) {
+            if (!states.missing(topics).isEmpty()) {
                 run();
             }
         } catch (InterruptedException e) {
@@ -130,7 +115,10 @@ final class TopicCreation {
         return topics.stream()
                 .filter(topic -> !existing.contains(topic))
                 .map(topic -> new NewTopic(topic, partitions, replicationFactor)
-                        .configs(open.test(topic) ? Map.of(TIMESTAMP_TYPE, LOG_APPEND_TIME) : Map.of()))
+                        .configs(
+                                open.test(topic)
+                                        ? Map.of(POLICY, DELETE, TIMESTAMP_TYPE, LOG_APPEND_TIME)
+                                        : Map.of(POLICY, DELETE)))
                 .toList();
     }
 

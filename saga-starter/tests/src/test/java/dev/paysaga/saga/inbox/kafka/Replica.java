@@ -159,7 +159,7 @@ final class Replica implements AutoCloseable {
     }
 
     /** Either the broker has them all, or the test fails here and not where it waits for one that never was. */
-    private void send(List<ProducerRecord<byte[], byte[]>> records) {
+    void send(List<ProducerRecord<byte[], byte[]>> records) {
         await("listening", consumers::isListening);
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", bootstrapServers),

@@ -1,5 +1,0 @@
-/** What the relay and the consumers share to repair lost events. It is not for applications, and may change in any release. */
-@NullMarked
-package dev.paysaga.saga.relay.internal;
-
-import org.jspecify.annotations.NullMarked;

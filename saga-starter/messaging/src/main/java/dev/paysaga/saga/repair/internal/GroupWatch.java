@@ -1,0 +1,86 @@
+package dev.paysaga.saga.repair.internal;
+
+import dev.paysaga.saga.outbox.internal.RunningTime;
+import dev.paysaga.saga.repair.internal.PositionChanges.End;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+
+/** The periodic work for one consumer group: it looks for gaps, repairs them, and notes up to when the group has read everything. */
+public final class GroupWatch {
+
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMinutes(1);
+
+    private final GroupPositions positions;
+    private final GapRepair repair;
+    private final boolean acts;
+    private final GapWatch service;
+
+    private @Nullable Sample sample;
+    private volatile ForgottenRepeats repeats = ForgottenRepeats.NONE;
+
+    /** The ends of the partitions shortly after a time. */
+    private record Sample(RunningTime time, long nanos, List<End> ends) {}
+
+    GroupWatch(
+            GroupPositions positions,
+            Consumer<List<ConsumerRecord<byte[], byte[]>>> processing,
+            boolean acts,
+            GapWatch service) {
+        this.positions = positions;
+        this.repair = new GapRepair(positions, records -> processing.accept(withoutRepeats(records)), acts, service);
+        this.acts = acts;
+        this.service = service;
+    }
+
+    public GroupPositions positions() {
+        return positions;
+    }
+
+    public boolean hasHeldPartitions() {
+        return positions.known().values().stream().anyMatch(Position::held);
+    }
+
+    /** Leaves out the {@link ForgottenRepeats}. */
+    public List<ConsumerRecord<byte[], byte[]>> withoutRepeats(List<ConsumerRecord<byte[], byte[]>> records) {
+        if (records.stream().anyMatch(record -> record.headers().lastHeader(Resend.RESENT) != null)) {
+            service.activity.delays();
+        }
+        return repeats.removeFrom(records);
+    }
+
+    /** Must have succeeded once before records are processed. */
+    public synchronized void inspect() {
+        Sample before = sample;
+        boolean sampling = before == null || System.nanoTime() - before.nanos() > SAMPLE_INTERVAL.toNanos();
+        RunningTime time = before == null || sampling ? RunningTime.read(service.jdbc) : before.time();
+        var inspected = positions.inspect();
+        if (sampling) {
+            // Only now, when the topics are known to be the same as at the time of those ends.
+            if (before != null) {
+                positions.changes.readUpTo(before.time().now(), before.ends());
+            }
+            sample = new Sample(time, System.nanoTime(), positions.ends());
+        }
+
+        Instant inboxSince = time.start(service.saga.inbox().retention());
+        repeats = ForgottenRepeats.of(inboxSince, inspected, positions.gaps.recent(inboxSince));
+    }
+
+    /** To be called by one thread. */
+    void inspectAndRepair() {
+        try {
+            inspect();
+        } catch (RuntimeException e) {
+            repair.restartTimeouts();
+            throw e;
+        }
+        repair.advance(repeats.gaps());
+        if (acts && hasHeldPartitions()) {
+            service.activity.delays();
+        }
+    }
+}

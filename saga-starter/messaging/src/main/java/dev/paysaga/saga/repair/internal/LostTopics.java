@@ -1,0 +1,208 @@
+package dev.paysaga.saga.repair.internal;
+
+import dev.paysaga.saga.KafkaSettings;
+import dev.paysaga.saga.SagaDatabase;
+import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.saga.datasource.ConnectionPool;
+import dev.paysaga.saga.outbox.internal.RunningTime;
+import dev.paysaga.saga.repair.internal.PublishedTopic.Expected;
+import dev.paysaga.saga.repair.internal.PublishedTopic.Facts;
+import dev.paysaga.saga.repair.internal.PublishedTopic.Job;
+import dev.paysaga.saga.repair.internal.RepairTopic.Message;
+import dev.paysaga.saga.repair.internal.Scope.Checkpoint;
+import dev.paysaga.wire.internal.TopicState;
+import dev.paysaga.wire.internal.TopicStates;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.dao.DataAccessException;
+
+/** Gives each {@link PublishedTopic} of the service its facts, and carries out its decisions. */
+public final class LostTopics implements Resends, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LostTopics.class);
+
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration EXPECTATION_INTERVAL = Duration.ofHours(1);
+
+    private final String source;
+    private final Duration retention;
+    private final boolean ownPartitioner;
+    private final TopicStates states;
+    private final RepairTopic repairs;
+    private final RepairActivity activity;
+    private final OutboxTopics table;
+    private final Map<String, PublishedTopic> topics = new ConcurrentHashMap<>();
+
+    /** The ends that the producer has seen. A deposed leader reports lower ones to an admin client. */
+    private final Map<TopicPartition, Long> acknowledged = new ConcurrentHashMap<>();
+
+    private volatile List<ResendPlan> running = List.of();
+    private volatile long nextCheck = System.nanoTime();
+    private long nextCheckpoint = System.nanoTime();
+    private long lastWatermark = -1;
+
+    /** @param source {@code ce_source} of the service's events */
+    public LostTopics(String source, SagaProperties saga, ApplicationContext context) {
+        Map<String, Object> kafka = KafkaSettings.ofProducers(context);
+        this.source = source;
+        this.retention = saga.outbox().retention();
+        this.ownPartitioner = !Collections.disjoint(
+                kafka.keySet(), Set.of("partitioner.class", "partitioner.ignore.keys", "interceptor.classes"));
+        this.states = new TopicStates(kafka);
+        this.repairs = context.getBean(RepairTopic.class);
+        this.activity = context.getBean(RepairActivity.class);
+        this.table = new OutboxTopics(context.getBean(SagaDatabase.class).jdbc());
+        saga.produces().forEach(topic -> topics.put(topic, PublishedTopic.IDLE));
+    }
+
+    /** To be called every second, by one thread. */
+    public void check(boolean isFollower) {
+        if (isFollower) {
+            topics.replaceAll((name, topic) -> PublishedTopic.IDLE);
+            acknowledged.clear();
+        } else if (isDue()) {
+            activity.delays();
+        } else if (!topics.isEmpty() && System.nanoTime() - nextCheck >= 0) {
+            nextCheck = System.nanoTime() + IDLE_INTERVAL.toNanos();
+            try {
+                ConnectionPool.COMPENSATION.run(this::checkAll);
+            } catch (KafkaException | DataAccessException e) {
+                LOG.debug("Could not check whether topics have lost events; this is retried", e);
+            }
+        }
+    }
+
+    private void checkAll() {
+        List<Message> requests = repairs.unansweredBy(source);
+        long watermark = table.watermark();
+        Map<String, Expected> stored = table.expected();
+        var present = new HashMap<>(states.read(topics.keySet()));
+        present.values().removeIf(state -> !state.hasAllOffsets());
+        boolean checkpoint = watermark != lastWatermark && System.nanoTime() - nextCheckpoint >= 0;
+
+        var decided = new HashMap<String, PublishedTopic>();
+        present.forEach((topic, state) -> {
+            Expected expected = stored.get(topic);
+            if (checkpoint || expected == null) {
+                var ends = new HashMap<>(state.ends());
+                ends.replaceAll((number, end) ->
+                        Math.max(end, acknowledged.getOrDefault(new TopicPartition(topic, number), 0L)));
+                table.addCheckpoint(topic, state.id(), watermark, ends);
+            }
+            if (expected == null) {
+                expectYoungRecords(topic, state);
+            } else {
+                decided.put(topic, decide(topic, state, expected, requests));
+            }
+        });
+        if (checkpoint) {
+            lastWatermark = watermark;
+            nextCheckpoint = System.nanoTime() + CHECKPOINT_INTERVAL.toNanos();
+        }
+        topics.putAll(decided);
+    }
+
+    private PublishedTopic decide(String topic, TopicState state, Expected expected, List<Message> all) {
+        List<Message> requests =
+                all.stream().filter(request -> request.topic().equals(topic)).toList();
+        Map<Integer, Long> deleted = expected.deletedFrom(state);
+        boolean early = !deleted.isEmpty()
+                && states.retentions(List.of(topic)).stream()
+                        .anyMatch(kept -> kept.keeps(retention.plus(expected.age())));
+        boolean recreated = state.differsFrom(expected.topicId());
+        List<Checkpoint> checkpoints = early || !requests.isEmpty() ? table.checkpoints(topic, state.id()) : List.of();
+
+        var step = topics.getOrDefault(topic, PublishedTopic.IDLE)
+                .on(new Facts(state, recreated, early ? deleted : Map.of(), requests, checkpoints, Instant.now()));
+        repairs.write(step.responses());
+        if (step.next().due() != null) {
+            LOG.warn("Kafka has lost records of topic {}. Those that the outbox has are published again", topic);
+        } else if (!deleted.isEmpty()
+                || !state.id().equals(expected.topicId())
+                || expected.age().compareTo(EXPECTATION_INTERVAL) > 0) {
+            expectYoungRecords(topic, state);
+            if (early) {
+                LOG.warn("Records of topic {} keep being deleted. They are sent again only on request", topic);
+            }
+        }
+        return step.next();
+    }
+
+    private void expectYoungRecords(String topic, TopicState state) {
+        var keptFrom = new HashMap<>(state.ends());
+        states.firstSince(topic, state.ends().keySet(), Instant.now().minus(retention))
+                .forEach((partition, first) -> keptFrom.put(partition, first.offset()));
+        table.expect(topic, state.id(), keptFrom);
+        table.purgeCheckpoints(topic, RunningTime.read(table.jdbc()).start(retention));
+    }
+
+    @Override
+    public boolean isDue() {
+        return topics.values().stream().anyMatch(topic -> topic.due() != null);
+    }
+
+    @Override
+    public List<ResendPlan> begin() {
+        var plans = new ArrayList<ResendPlan>();
+        topics.forEach((name, topic) -> {
+            if (topic.due() instanceof Job job) {
+                if (!(states.read(List.of(name)).get(name) instanceof TopicState before && before.hasAllOffsets())) {
+                    throw new KafkaException("The topic " + name + " is missing, or has a partition without a leader");
+                }
+                boolean keysMove =
+                        ownPartitioner || before.partitions() != job.found().partitions();
+                Scope scope =
+                        keysMove ? new Scope(job.scope().fromTx(), job.scope().until(), null) : job.scope();
+                plans.add(new ResendPlan(
+                        name, scope, before, ConnectionPool.COMPENSATION.call(() -> RunningTime.read(table.jdbc()))));
+                acknowledged.keySet().removeIf(partition -> partition.topic().equals(name));
+            }
+        });
+        running = plans;
+        return plans;
+    }
+
+    /** A new cluster hands out producer ids again, so it can take a batch for a repetition of an earlier producer's, and drop it. */
+    @Override
+    public boolean acknowledged(RecordMetadata stored) {
+        acknowledged.put(new TopicPartition(stored.topic(), stored.partition()), stored.offset() + 1);
+        return running.stream()
+                .noneMatch(plan -> plan.topic.equals(stored.topic())
+                        && stored.offset() < plan.before.ends().getOrDefault(stored.partition(), 0L));
+    }
+
+    @Override
+    public void done(ResendPlan plan) {
+        running = List.of();
+        if (topics.get(plan.topic) instanceof PublishedTopic topic && topic.due() instanceof Job job) {
+            ConnectionPool.COMPENSATION.run(() -> {
+                table.lowerCheckpoints(plan.topic, plan.scope.fromTx());
+                table.repaired(plan.topic, job.found());
+                Instant complete = table.completeSince(plan.time.start(retention));
+                topics.put(
+                        plan.topic,
+                        topic.sent(new Resend(source, plan.before.id(), plan.before.ends(), complete, plan.oldest)));
+            });
+        }
+        nextCheck = System.nanoTime();
+    }
+
+    @Override
+    public void close() {
+        states.close();
+    }
+}
