@@ -256,7 +256,8 @@ public final class ConfluentWire {
             return registry.register(subject, schema);
         } catch (RestClientException e) {
             if (e.getStatus() == 409 || e.getStatus() == 422) {
-                throw new SchemaRefused("the schema registry refuses the schema of " + subject, e);
+                throw new SchemaRefused(
+                        "the schema registry refuses the schema of " + subject + ": " + e.getMessage(), e);
             }
             throw new RegistryUnavailable("the schema registry did not register " + subject + RegistryApi.status(e), e);
         } catch (IOException e) {

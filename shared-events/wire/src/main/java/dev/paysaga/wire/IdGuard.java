@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class IdGuard {
 
-    /** Services that restore a shared subject at the same time can make each other fail. */
+    /** Services that restore a shared subject at the same time can make each other fail. Progress restarts the count. */
     private static final int REFILL_ATTEMPTS = 3;
 
     private static final int LOCK_TIMEOUT_SECONDS = 10;
@@ -150,6 +150,9 @@ final class IdGuard {
             }
             long number = begun.incrementAndGet();
             String found = compareAndRefill();
+            if (found == null && mayRead && !own.all().isEmpty()) {
+                refill.cleanUp(own.all());
+            }
             finished = number;
             if (found != null && !found.equals(fault)) {
                 log.error("This replica is not ready and publishes no events: {}", found);
@@ -163,7 +166,9 @@ final class IdGuard {
     }
 
     private @Nullable String compareAndRefill() {
-        for (int attempt = 1; ; attempt++) {
+        int fewestMissing = Integer.MAX_VALUE;
+        int attempt = 0;
+        while (true) {
             List<Entry> present = new ArrayList<>();
             List<Entry> missing = new ArrayList<>();
             for (Entry entry : own.all()) {
@@ -182,6 +187,8 @@ final class IdGuard {
             if (missing.isEmpty()) {
                 return null;
             }
+            attempt = missing.size() < fewestMissing ? 1 : attempt + 1;
+            fewestMissing = Math.min(fewestMissing, missing.size());
             String failure = refill.restore(missing);
             if (failure == null) {
                 log.warn("The schema registry had lost {}. They were restored with their ids", describe(missing));

@@ -10,6 +10,9 @@ import java.time.Instant;
  */
 final class IdReservation {
 
+    /** Of all subjects that a refill adds, so that one permission covers them. */
+    static final String SUBJECT_PREFIX = "paysaga-refill-";
+
     private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
     private static final int FIRST_ID = 1_000_000;
 
@@ -22,7 +25,6 @@ final class IdReservation {
     static Entry at(Instant time) {
         long minutes = Duration.between(EPOCH, time).toMinutes();
         int id = Math.clamp(FIRST_ID + minutes * IDS_PER_MINUTE, FIRST_ID, Integer.MAX_VALUE - FIRST_ID);
-        return new Entry(
-                id, "paysaga-refill-" + id, "{\"type\":\"record\",\"name\":\"Refill" + id + "\",\"fields\":[]}");
+        return new Entry(id, SUBJECT_PREFIX + id, "{\"type\":\"record\",\"name\":\"Refill" + id + "\",\"fields\":[]}");
     }
 }

@@ -21,8 +21,11 @@ import java.util.zip.ZipOutputStream;
 /** Adds schemas to a registry under given ids. It never replaces or deletes one, and can be repeated. */
 sealed interface SchemaImport {
 
-    /** @throws IOException also if the registry assigns another id */
+    /** @throws IOException also if the registry assigns another id, or its mode forbids changes */
     void add(List<Entry> entries) throws IOException, RestClientException;
+
+    /** Undoes the settings that an interrupted import has left on the subject. */
+    default void cleanUp(String subject) throws IOException, RestClientException {}
 
     private static IOException otherId(Entry entry, int assigned) {
         return new IOException("it gave " + entry.subject() + " the id " + assigned + " instead of " + entry.id());
@@ -34,12 +37,14 @@ sealed interface SchemaImport {
         private static final int NEXT_VERSION = 0;
 
         private final RestService rest;
+        private final SubjectModes modes;
 
         /** Each further attempt would use up one of the ids that are to be restored. */
         private volatile boolean ignoresIds;
 
         ImportMode(RestService rest) {
             this.rest = rest;
+            this.modes = new SubjectModes(rest);
         }
 
         @Override
@@ -48,18 +53,19 @@ sealed interface SchemaImport {
                 throw new IOException("it ignores the ids of imported schemas");
             }
             for (Entry entry : entries) {
-                // Without force, the mode is refused for a subject that has versions.
-                rest.setMode("IMPORT", entry.subject(), true);
-                try {
+                modes.inImportMode(entry.subject(), () -> {
                     int assigned = rest.registerSchema(entry.schema(), entry.subject(), NEXT_VERSION, entry.id());
                     if (assigned != entry.id()) {
                         ignoresIds = true;
                         throw otherId(entry, assigned);
                     }
-                } finally {
-                    rest.deleteSubjectMode(entry.subject());
-                }
+                });
             }
+        }
+
+        @Override
+        public void cleanUp(String subject) throws IOException, RestClientException {
+            modes.endInterruptedImport(subject);
         }
     }
 
@@ -84,6 +90,11 @@ sealed interface SchemaImport {
 
         @Override
         public void add(List<Entry> entries) throws IOException, RestClientException {
+            // Apicurio's own import ignores modes.
+            var modes = new SubjectModes(rest);
+            for (Entry entry : entries) {
+                modes.requireWritable(entry.subject());
+            }
             ownApi.get()
                     .httpRequest(
                             "/admin/import?requireEmptyRegistry=false",

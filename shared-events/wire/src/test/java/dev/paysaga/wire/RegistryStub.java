@@ -10,17 +10,22 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The part of Confluent's API that the codec uses, over real HTTP, with configurable errors. */
+/**
+ * The part of Confluent's API that the codec uses, over real HTTP, with configurable errors. Modes follow {@code ModeResource} and
+ * {@code KafkaSchemaRegistry} in the source of Confluent's server.
+ */
 final class RegistryStub implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,18 +33,22 @@ final class RegistryStub implements AutoCloseable {
     private final HttpServer server;
     private final NavigableMap<Integer, Map<String, String>> schemas = new TreeMap<>();
     private final Map<String, List<Integer>> subjects = new TreeMap<>();
-    private final Set<String> importing = new HashSet<>();
+    private final Map<String, String> modes = new TreeMap<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile @Nullable Fault fault;
     private volatile @Nullable String authorization;
     private volatile String forbidden = "";
     private volatile boolean ignoresIds;
+    private volatile String globalMode = "READWRITE";
+    private volatile Consumer<String> beforeCall = call -> {};
 
     record Fault(int status, String body) {}
 
     RegistryStub() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
+        server.setExecutor(threads);
         server.start();
     }
 
@@ -102,8 +111,22 @@ final class RegistryStub implements AutoCloseable {
         return Set.copyOf(schemas.keySet());
     }
 
-    synchronized Set<String> subjectsInImportMode() {
-        return Set.copyOf(importing);
+    /** Of the subjects that have their own mode. */
+    synchronized Map<String, String> modes() {
+        return Map.copyOf(modes);
+    }
+
+    synchronized void setMode(String subject, String mode) {
+        modes.put(subject, mode);
+    }
+
+    void setGlobalMode(String mode) {
+        globalMode = mode;
+    }
+
+    /** The action gets method and path, and may itself call the registry. */
+    void beforeEachCall(Consumer<String> action) {
+        beforeCall = action;
     }
 
     /** @param calls a regular expression for method and path */
@@ -132,6 +155,7 @@ final class RegistryStub implements AutoCloseable {
                 exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
         calls.add(call);
         byte[] request = exchange.getRequestBody().readAllBytes();
+        beforeCall.accept(call);
         Fault fault = this.fault;
         if (authorization != null
                 && !authorization.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
@@ -141,7 +165,7 @@ final class RegistryStub implements AutoCloseable {
         } else if (call.matches(forbidden)) {
             answer(exchange, 403, "{\"error_code\":40301,\"message\":\"User is denied operation\"}");
         } else if (call.contains(" /mode/")) {
-            changeMode(exchange, call.split("/", -1)[2]);
+            handleMode(exchange, call.split("/", -1)[2], JSON.readTree(request));
         } else if (call.matches("POST /subjects/.+/versions")) {
             register(exchange, call.split("/", -1)[2], JSON.readTree(request));
         } else if (call.startsWith("GET /subjects/")) {
@@ -151,21 +175,50 @@ final class RegistryStub implements AutoCloseable {
         }
     }
 
-    private synchronized void changeMode(HttpExchange exchange, String subject) throws IOException {
-        if (exchange.getRequestMethod().equals("PUT")) {
-            importing.add(subject);
-        } else {
-            importing.remove(subject);
+    private synchronized void handleMode(HttpExchange exchange, String subject, JsonNode request) throws IOException {
+        String query = String.valueOf(exchange.getRequestURI().getQuery());
+        switch (exchange.getRequestMethod()) {
+            case "PUT" -> {
+                String mode = request.get("mode").asText();
+                if (mode.equals("IMPORT") && subjects.containsKey(subject) && !query.contains("force=true")) {
+                    refuse(exchange, 42205, "the subject has versions");
+                    return;
+                }
+                modes.put(subject, mode);
+                answerMode(exchange, mode, 0);
+            }
+            case "DELETE" -> answerMode(exchange, modes.remove(subject), 40401);
+            default ->
+                answerMode(
+                        exchange,
+                        query.contains("defaultToGlobal=true")
+                                ? modes.getOrDefault(subject, globalMode)
+                                : modes.get(subject),
+                        40409);
         }
-        answer(exchange, 200, "{\"mode\":\"IMPORT\"}");
     }
 
-    /** Like Confluent's registry, it takes an id in the import mode only, and requires one there. */
+    private static void answerMode(HttpExchange exchange, @Nullable String mode, int codeIfNone) throws IOException {
+        if (mode == null) {
+            refuse(exchange, codeIfNone, "no mode");
+        } else {
+            answer(exchange, 200, JSON.writeValueAsString(Map.of("mode", mode)));
+        }
+    }
+
+    private static void refuse(HttpExchange exchange, int code, String message) throws IOException {
+        answer(exchange, code / 100, JSON.writeValueAsString(Map.of("error_code", code, "message", message)));
+    }
+
+    /** An existing version is found in any mode. A new one needs IMPORT with an id, and READWRITE without one. */
     private synchronized void register(HttpExchange exchange, String subject, JsonNode request) throws IOException {
         String schema = request.get("schema").asText();
         int id = request.path("id").asInt(-1);
-        if (importing.contains(subject) != (id >= 0)) {
-            answer(exchange, 422, "{\"error_code\":42205,\"message\":\"wrong mode\"}");
+        boolean exists = subjects.getOrDefault(subject, List.of()).stream()
+                .anyMatch(known -> schema(known).equals(schema) && (id < 0 || id == known));
+        String mode = modes.getOrDefault(subject, globalMode);
+        if (!exists && !mode.equals(id < 0 ? "READWRITE" : "IMPORT")) {
+            refuse(exchange, 42205, "wrong mode " + mode);
             return;
         }
         if (id >= 0 && !ignoresIds) {
@@ -206,5 +259,6 @@ final class RegistryStub implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        threads.shutdown();
     }
 }

@@ -12,11 +12,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that keep their schema ids, with a registry that has Confluent's import mode. */
 final class SchemaIdsTest {
@@ -69,7 +75,7 @@ final class SchemaIdsTest {
         assertThat(registry.schema(old)).isEqualTo(OLD_VERSION);
         assertThat(ConfluentWire.of(registry.url()).decode(sent)).isEqualTo(SENT);
         assertThat(registry.add(FOREIGN)).isGreaterThan(ofAnotherService);
-        assertThat(registry.subjectsInImportMode()).isEmpty();
+        assertThat(registry.modes()).isEmpty();
     }
 
     @Test
@@ -226,6 +232,129 @@ final class SchemaIdsTest {
         assertThatThrownBy(() -> consumer.decode(lost, "LetterLost")).isInstanceOf(RegistryUnavailable.class);
         now = now.plus(Duration.ofMinutes(1));
         assertThatThrownBy(() -> consumer.decode(lost, "LetterLost")).isInstanceOf(UndecodableEvent.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"READONLY", "READONLY_OVERRIDE", "IMPORT"})
+    void a_refill_waits_until_the_registry_is_writable(String mode) {
+        ConfluentWire wire = service(store, "post");
+        registry.empty();
+        registry.setGlobalMode(mode);
+        int calls = registry.calls().size();
+
+        assertThat(wire.checkIds().orElseThrow()).contains("the registry is in " + mode + " mode");
+        assertThat(registry.calls().stream().skip(calls)).allMatch(call -> call.startsWith("GET "));
+
+        registry.setGlobalMode("READWRITE");
+        assertThat(wire.checkIds()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"READONLY", "IMPORT"})
+    void a_subject_that_its_owner_has_locked_is_not_refilled_but_its_ids_stay_free(String mode) {
+        ConfluentWire wire = service(store, "post");
+        int id = id(wire.encode("post", SENT));
+        registry.empty();
+        registry.setMode(SUBJECT, mode);
+
+        assertThat(wire.checkIds().orElseThrow()).contains(SUBJECT + " is in " + mode + " mode");
+        assertThat(registry.modes()).isEqualTo(Map.of(SUBJECT, mode));
+        assertThat(registry.add(FOREIGN)).isGreaterThan(id);
+        assertThat(registry.ids()).doesNotContain(id);
+    }
+
+    @Test
+    void a_start_keeps_the_owners_import_mode_and_names_it() {
+        store.add(new SchemaIdStore.Entry(registry.add(SUBJECT, OLD_VERSION), SUBJECT, OLD_VERSION));
+        registry.setMode(SUBJECT, "IMPORT");
+
+        assertThatThrownBy(() -> service(store, "post"))
+                .isInstanceOf(SchemaRefused.class)
+                .hasMessageContainingAll(SUBJECT, "wrong mode IMPORT");
+        assertThat(registry.modes()).isEqualTo(Map.of(SUBJECT, "IMPORT"));
+    }
+
+    @Test
+    void a_mode_that_the_owner_sets_during_a_refill_stays() {
+        ConfluentWire wire = service(store, "post");
+        registry.empty();
+        registry.beforeEachCall(call -> {
+            if (call.startsWith("POST /subjects/" + SUBJECT)) {
+                registry.setMode(SUBJECT, "READONLY");
+            }
+        });
+
+        assertThat(wire.checkIds()).isPresent();
+        assertThat(registry.modes()).isEqualTo(Map.of(SUBJECT, "READONLY"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("starter")
+    void a_start_restores_the_modes_after_a_refill_that_was_killed_at_any_request(boolean hasOwnMode) {
+        Map<String, String> modes = hasOwnMode ? Map.of(SUBJECT, "READWRITE") : Map.of();
+        modes.forEach(registry::setMode);
+        ConfluentWire wire = service(store, "post");
+        byte[] sent = wire.encode("post", SENT);
+
+        for (int request = 1; refillReaches(request, wire, () -> registry.failsWith(503, "")); request++) {
+            registry.recovers();
+            now = now.plus(Duration.ofMinutes(1));
+            wire = service(store, "post");
+
+            assertThat(registry.modes()).as("killed at request %s", request).isEqualTo(modes);
+            assertThat(wire.encode("post", SENT)).isEqualTo(sent);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("starter")
+    void another_replica_can_refill_between_any_two_requests(boolean hasOwnMode) {
+        Map<String, String> modes = hasOwnMode ? Map.of(SUBJECT, "READWRITE") : Map.of();
+        modes.forEach(registry::setMode);
+        ConfluentWire wire = service(store, "post");
+        ConfluentWire other = service(store, "post");
+        var faultOfOther = new AtomicReference<Optional<String>>();
+
+        for (int request = 1; refillReaches(request, wire, () -> faultOfOther.set(other.checkIds())); request++) {
+            assertThat(faultOfOther.get()).isEmpty();
+            assertThat(registry.ids()).contains(id(wire.encode("post", SENT)));
+            assertThat(registry.modes()).as("before request %s", request).isEqualTo(modes);
+        }
+    }
+
+    @Test
+    void a_refill_continues_while_it_makes_progress_although_others_end_its_import_mode() {
+        for (int version = 1; version <= 4; version++) {
+            registry.add(SUBJECT, FOREIGN.replace("Telegram", "Telegram" + version));
+        }
+        ConfluentWire wire = service(store, "post");
+        Set<Integer> ids = registry.ids();
+        registry.empty();
+        var imports = new AtomicInteger();
+        registry.beforeEachCall(call -> {
+            if (call.startsWith("POST /subjects/" + SUBJECT) && imports.incrementAndGet() % 2 == 0) {
+                registry.setMode(SUBJECT, "READWRITE");
+            }
+        });
+
+        assertThat(wire.checkIds()).isEmpty();
+        assertThat(registry.ids()).containsAll(ids);
+    }
+
+    /** Empties the registry, and runs the action before that request of the refill. False if the refill has fewer requests. */
+    private boolean refillReaches(int request, ConfluentWire wire, Runnable action) {
+        var remaining = new AtomicInteger(request);
+        registry.empty();
+        registry.beforeEachCall(call -> {
+            if (remaining.decrementAndGet() == 0) {
+                action.run();
+            }
+        });
+        wire.checkIds();
+        registry.beforeEachCall(call -> {});
+        return remaining.get() <= 0;
     }
 
     /** As the starter starts it. */

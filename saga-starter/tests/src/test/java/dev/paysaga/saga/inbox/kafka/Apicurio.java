@@ -74,6 +74,14 @@ final class Apicurio implements AutoCloseable {
         return api.registerSchema(schema.toString(), subject);
     }
 
+    /** Stores what {@code PUT /mode} would: that request has hung in Apicurio 3.3.3. */
+    void setMode(String mode) {
+        jdbc.update(
+                "insert into config (propName, propValue, modifiedOn) values ('apicurio.ccompat.mode', ?, 0)"
+                        + " on conflict (propName) do update set propValue = excluded.propValue",
+                mode);
+    }
+
     /** Null if the id is unknown. */
     @Nullable
     Schema schema(int id) {

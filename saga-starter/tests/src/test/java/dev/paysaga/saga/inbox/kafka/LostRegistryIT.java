@@ -142,6 +142,24 @@ final class LostRegistryIT {
         started(consumer()).close();
     }
 
+    @Test
+    void a_read_only_registry_is_refilled_only_when_it_is_writable_again() throws Exception {
+        try (var service = started(consumer())) {
+            int id = registry.register(COUNTED, Counted.SCHEMA$);
+            registry.setMode("READONLY");
+            try {
+                registry.empty();
+
+                assertThat(wire(service).checkIds().orElseThrow()).contains("the registry is in READONLY mode");
+                assertThat(registry.schema(id)).isNull();
+            } finally {
+                registry.setMode("READWRITE");
+            }
+
+            await("the schema", () -> Counted.SCHEMA$.equals(registry.schema(id)));
+        }
+    }
+
     private static Replica started(Map<String, Object> properties) {
         var service = Replica.start(properties);
         await("listening", service.consumers::isListening);
