@@ -61,6 +61,9 @@
         <debezium.version>3.7.1.Final</debezium.version>
         <avro.version>1.12.2</avro.version>
         <apicurio.version>3.3.3</apicurio.version>
+        <pinot.version>1.5.0</pinot.version>
+        <!-- Copies Pinot's jar without reading its POM, which names a further repository. -->
+        <pinot.dependency-plugin.version>2.8</pinot.dependency-plugin.version>
         <jte.version>3.2.5</jte.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
 

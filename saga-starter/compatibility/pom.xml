@@ -16,6 +16,7 @@
         <module>../../examples/bookshop/before</module>
         <module>messaging-alone</module>
         <module>idempotency-alone</module>
+        <module>own-registry-client</module>
         <module>boot-4.0</module>
         <module>boot-4.1</module>
         <module>boot-4.2</module>
