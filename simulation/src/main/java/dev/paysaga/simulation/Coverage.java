@@ -1,15 +1,19 @@
 package dev.paysaga.simulation;
 
+import static dev.paysaga.simulation.PaymentWorld.Option.CANCEL_RECORD;
+import static dev.paysaga.simulation.PaymentWorld.Option.CAPTURE_RECORD;
 import static dev.paysaga.simulation.PaymentWorld.Option.CHECKOUT;
 import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_CAPTURE;
 import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_REFUND;
 import static dev.paysaga.simulation.PaymentWorld.Option.DEBIT;
 import static dev.paysaga.simulation.PaymentWorld.Option.DISPUTE;
 import static dev.paysaga.simulation.PaymentWorld.Option.FAILING_REFUNDS;
+import static dev.paysaga.simulation.PaymentWorld.Option.FULL_REFUND_RECORD;
 import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
 import static dev.paysaga.simulation.PaymentWorld.Option.LATE_PAYER;
 import static dev.paysaga.simulation.PaymentWorld.Option.MANUAL_CAPTURE;
 import static dev.paysaga.simulation.PaymentWorld.Option.PENDING_IN_DASHBOARD;
+import static dev.paysaga.simulation.PaymentWorld.Option.REFUND_RECORD;
 import static dev.paysaga.simulation.PaymentWorld.Option.RESTORE;
 import static dev.paysaga.simulation.PaymentWorld.Option.REVIEW;
 import static dev.paysaga.simulation.PaymentWorld.Option.SLOW_HOLD;
@@ -46,6 +50,10 @@ record Coverage(Map<Cell, Set<String>> cells, Set<String> states, Set<String> ev
             ONE.canceled().refunds(1).merchantBlocked(),
             ONE.refunds(1).blocked().merchantBlocked(),
             ONE.canceled().refunds(1).withRepeatedRequests(),
+            ONE.refunds(1).and(CANCEL_RECORD),
+            ONE.refunds(1).and(CAPTURE_RECORD),
+            ONE.refunds(2).and(REFUND_RECORD),
+            ONE.refunds(1).restocked().and(FULL_REFUND_RECORD),
             ONE.canceled().adjusted());
 
     private static final PaymentWorld CARD = PaymentWorld.ofOneCardOrder();
@@ -66,6 +74,8 @@ record Coverage(Map<Cell, Set<String>> cells, Set<String> states, Set<String> ev
             CARD.redelivered(1).and(IN_TIME, PENDING_IN_DASHBOARD, FAILING_REFUNDS),
             CARD.canceled().and(CHECKOUT, DEBIT, SLOW_HOLD),
             CARD.redelivered(1).and(CHECKOUT, DEBIT),
+            CARD.and(IN_TIME, MANUAL_CAPTURE, CAPTURE_RECORD),
+            CARD.and(IN_TIME, FAILING_REFUNDS, FULL_REFUND_RECORD),
             CARD.twoAttempts().and(IN_TIME));
 
     private static final Map<PaymentWorld, Exploration> EXPLORED = new ConcurrentHashMap<>();

@@ -15,6 +15,7 @@ import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.RefundReactions;
 import dev.paysaga.order.domain.RefundTerms;
 import dev.paysaga.order.domain.Terms;
+import dev.paysaga.order.domain.request.ChangeRequest;
 import dev.paysaga.order.domain.request.OrderChange;
 import dev.paysaga.order.domain.request.OrderRequest;
 import dev.paysaga.order.domain.request.ProposedChange;
@@ -48,6 +49,9 @@ final class OrderRole extends ServiceRole {
     public Step react(Object event, Object local, Object shared) {
         if (event instanceof OrderRequested requested) {
             return requested(requested, local);
+        }
+        if (event instanceof SpecificRecord request && ChangeRequest.isOne(request)) {
+            return change(request, local);
         }
         Order now = order(local).orElseThrow(() -> Reactions.withoutOrder(SampleData.ORDER, (SpecificRecord) event));
         return step(Reactions.on((SpecificRecord) event, now));
@@ -87,6 +91,27 @@ final class OrderRole extends ServiceRole {
                                 : Step.of(local, NOTHING_SHARED))
                         .orElseGet(() -> step(Reactions.place(SampleData.ORDER, terms)));
         };
+    }
+
+    /** A cancellation, capture or refund from Kafka. */
+    private static Step change(SpecificRecord event, Object local) {
+        if (!(ChangeRequest.validate(event) instanceof Valid<ChangeRequest>(ChangeRequest request))) {
+            throw new IllegalArgumentException("Clients publish only valid changes: " + event);
+        }
+        Outcome outcome =
+                order(local).filter(request::names).map(request.decision()).orElse(null);
+        if (outcome instanceof Outcome.Accepted accepted) {
+            return step(accepted.decision());
+        }
+        if (outcome instanceof Outcome.Repeated) {
+            return Step.of(local, NOTHING_SHARED);
+        }
+        String reason =
+                outcome instanceof Outcome.Refused refused ? refused.refusal().name() : "NOT_FOUND";
+        return Step.of(
+                local,
+                NOTHING_SHARED,
+                ChangeRequest.refuse(request.merchantId(), ChangeRequest.describe(event), reason, ""));
     }
 
     /** A request over HTTP. Places nothing if the number is taken. */

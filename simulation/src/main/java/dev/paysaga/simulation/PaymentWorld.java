@@ -56,6 +56,11 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         BLOCK_MERCHANT,
         /** Clients repeat requests for orders, over HTTP and Kafka, also with other or invalid content. */
         REPEAT_REQUESTS,
+        /** With this option and the next three, a client publishes such a request to {@code order.requests}, and may repeat it. */
+        CANCEL_RECORD,
+        CAPTURE_RECORD,
+        REFUND_RECORD,
+        FULL_REFUND_RECORD,
         /** An operator posts differences to suspense, and resolves them. */
         ADJUST,
         /** Inboxes and event ids are modelled. */
@@ -287,7 +292,7 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
                 new InventoryRole(units),
                 new AccountRole(wallet),
                 new NotificationRole()));
-        if (has(Option.REPEAT_REQUESTS)) {
+        if (has(Option.REPEAT_REQUESTS) || !ClientRole.changes(this).isEmpty()) {
             participants.add(new ClientRole());
         }
         var world = Choreography.of(participants.stream().map(replaced).toList())
@@ -417,6 +422,7 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         if (has(Option.REPEAT_REQUESTS)) {
             repeatedRequests(commands);
         }
+        commands.addAll(ClientRole.changes(this));
         if (has(Option.CANCEL)) {
             commands.add(command(
                     "merchant cancels", OrderRole.NAME, 1, OUTSIDE, (local, shared) -> OrderRole.cancel(local)));

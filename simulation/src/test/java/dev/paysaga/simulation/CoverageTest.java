@@ -37,7 +37,6 @@ class CoverageTest {
                 .forEach(topic -> new PaymentSaga()
                         .schemasOf(topic).stream().map(Schema::getName).forEach(all::add));
         all.removeAll(NOT_BY_REACTIONS);
-        all.removeAll(ReactionTable.MERCHANT_COMMANDS);
         assertThat(ofBoth(Coverage::events)).containsExactlyElementsOf(all);
     }
 

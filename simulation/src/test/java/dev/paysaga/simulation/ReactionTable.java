@@ -65,9 +65,6 @@ final class ReactionTable {
             "account CAPTURING",
             "account refund PENDING");
 
-    /** Explored as the merchant's commands, which call the same decisions at any moment, and not as records. */
-    static final Set<String> MERCHANT_COMMANDS = Set.of("CancelOrder", "CaptureOrder", "RefundOrder");
-
     private ReactionTable() {}
 
     static Set<Cell> all() {
@@ -96,14 +93,13 @@ final class ReactionTable {
         return service.topics().stream()
                 .filter(topic -> !topic.equals(Topics.OPS_EVENTS))
                 .flatMap(topic -> service.received(topic).stream())
-                .filter(event -> !MERCHANT_COMMANDS.contains(event))
                 .toList();
     }
 
     private static List<String> statesOf(String participant, String event) {
         return switch (participant) {
             case "order" ->
-                event.startsWith("Refund")
+                event.startsWith("Refund") && !event.equals("RefundOrder")
                         ? REFUNDS_OF_ORDER
                         : names(OrderStatus.values()).toList();
             case "inventory" -> names(Reservation.Status.values()).toList();
