@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
-import org.springframework.kafka.core.ProducerFactory;
 
 /** Derives the settings of the library's Kafka clients from the application's, which stay unchanged. */
 public final class KafkaSettings {
@@ -27,13 +26,6 @@ public final class KafkaSettings {
         Map<String, Object> settings = of(context, factory == null ? null : factory.getConfigurationProperties());
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_MAX_BYTES);
         return settings;
-    }
-
-    /** Of the factory, not of KafkaProperties: only the factory's settings have the SSL bundle and the connection details. */
-    public static Map<String, Object> ofProducers(ApplicationContext context) {
-        ProducerFactory<?, ?> factory =
-                context.getBeanProvider(ProducerFactory.class).getIfUnique();
-        return of(context, factory == null ? null : factory.getConfigurationProperties());
     }
 
     /** @param ofFactory null if the application has several factories; then the admin client's settings are used */

@@ -80,6 +80,7 @@ final class ArchitectureTest {
 
     private static final String STARTER = "dev.paysaga.saga..";
     private static final String RELAY = "dev.paysaga.saga.relay..";
+    private static final String REPAIR = "dev.paysaga.saga.repair..";
     private static final String EVENTS = "dev.paysaga.events..";
 
     @ArchTest
@@ -295,9 +296,9 @@ final class ArchitectureTest {
             .because("encoding and headers are the same for all events");
 
     @ArchTest
-    static final ArchRule only_the_relay_sends_to_kafka = noClasses()
+    static final ArchRule only_the_relay_and_its_repair_send_to_kafka = noClasses()
             .that(are(resideInAnyPackage(SERVICE_PACKAGES)
-                    .or(resideInAPackage(STARTER).and(not(resideInAPackage(RELAY))))))
+                    .or(resideInAPackage(STARTER).and(not(resideInAnyPackage(RELAY, REPAIR))))))
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.kafka.clients.producer..")

@@ -1,7 +1,5 @@
 package dev.paysaga.wire.internal;
 
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,8 +15,11 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Reads several partitions in the order of the records' timestamps. The records of one partition keep their order. Only a few
@@ -80,6 +81,18 @@ public final class MergedRecords {
         // The broker would create a deleted topic with its own number of partitions.
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         return settings;
+    }
+
+    /** Whether the partition's leader refuses a fetch at this offset. */
+    public static boolean isRefused(Map<String, Object> settings, TopicPartition partition, long offset) {
+        try (var consumer = consumer(settings, Map.of())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, offset);
+            consumer.poll(Duration.ofSeconds(2));
+            return false;
+        } catch (OffsetOutOfRangeException e) {
+            return true;
+        }
     }
 
     /** Reads all of them with a new consumer. */

@@ -1,6 +1,8 @@
 package dev.paysaga.wire.internal;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,14 @@ public record TopicState(String id, int partitions, Map<Integer, Long> firsts, M
 
     public boolean hasAllOffsets() {
         return firsts.size() == partitions && ends.size() == partitions;
+    }
+
+    /** Without the offsets of other partitions. */
+    public TopicState only(Set<Integer> numbers) {
+        var part = new TopicState(id, partitions, new HashMap<>(firsts), new HashMap<>(ends));
+        part.firsts.keySet().retainAll(numbers);
+        part.ends.keySet().retainAll(numbers);
+        return part;
     }
 
     /** Whether a topic with that id was another one. */

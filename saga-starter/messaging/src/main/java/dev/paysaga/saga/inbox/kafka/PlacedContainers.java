@@ -1,14 +1,11 @@
 package dev.paysaga.saga.inbox.kafka;
 
-import dev.paysaga.wire.internal.MergedRecords;
 import dev.paysaga.saga.SagaProperties;
-import java.util.HashMap;
+import dev.paysaga.wire.internal.MergedRecords;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;

@@ -136,7 +136,10 @@ record Gap(UUID id, String topic, Cause cause, Instant since, Instant foundAt, U
                 ? null
                 : Stream.concat(from.entrySet().stream(), before.from().entrySet().stream())
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::min));
-        var joined = new Loss(both, cause == Cause.DELETED ? before.resends() : 0, Map.of());
+        boolean newPartition = both != null
+                && before.from() != null
+                && both.size() > before.from().size();
+        var joined = new Loss(both, cause == Cause.DELETED && !newPartition ? before.resends() : 0, Map.of());
         Instant earlier = since.isBefore(latest.since) ? since : latest.since;
         return new Gap(
                 latest.id,
@@ -180,7 +183,8 @@ record Gap(UUID id, String topic, Cause cause, Instant since, Instant foundAt, U
 
         var counted = new Loss(loss.from(), Math.min(loss.resends() + 1, MOST_RESENDS), present.ends());
         for (Resend resend : responses) {
-            if (resend.isRetainedIn(present)) {
+            if (resend.isRetainedIn(
+                    loss.from() == null ? present : present.only(loss.from().keySet()))) {
                 return end(after(responses), counted, Outcome.ANSWERED, resend);
             }
         }

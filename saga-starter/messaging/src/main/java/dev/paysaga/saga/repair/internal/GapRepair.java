@@ -1,10 +1,10 @@
 package dev.paysaga.saga.repair.internal;
 
-import dev.paysaga.wire.internal.MergedRecords;
 import dev.paysaga.saga.repair.internal.Gap.Outcome;
 import dev.paysaga.saga.repair.internal.Gap.State;
 import dev.paysaga.saga.repair.internal.RepairTopic.Message;
 import dev.paysaga.wire.CloudEventHeaders;
+import dev.paysaga.wire.internal.MergedRecords;
 import dev.paysaga.wire.internal.TopicState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,17 +148,18 @@ final class GapRepair {
         var starts = new HashMap<>(held);
         starts.replaceAll((partition, next) -> Math.max(next, topic.firsts().getOrDefault(partition.partition(), 0L)));
         begins.forEach((partition, begin) -> starts.merge(partition, begin, Math::min));
-        MergedRecords.read(service.kafka, starts, begins, service.saga.consumer().maxPollRecords(), batch -> {
-            service.activity.delays();
-            var others = new ArrayList<>(batch);
-            others.removeIf(record -> Gap.isPartOf(
-                    resend,
-                    RecordHeaders.text(record, CloudEventHeaders.SOURCE),
-                    RecordHeaders.time(record, CloudEventHeaders.TIME)));
-            if (!others.isEmpty()) {
-                processing.accept(others);
-            }
-        });
+        MergedRecords.read(
+                service.kafka, starts, begins, service.saga.consumer().maxPollRecords(), batch -> {
+                    service.activity.delays();
+                    var others = new ArrayList<>(batch);
+                    others.removeIf(record -> Gap.isPartOf(
+                            resend,
+                            RecordHeaders.text(record, CloudEventHeaders.SOURCE),
+                            RecordHeaders.time(record, CloudEventHeaders.TIME)));
+                    if (!others.isEmpty()) {
+                        processing.accept(others);
+                    }
+                });
         return begins;
     }
 }

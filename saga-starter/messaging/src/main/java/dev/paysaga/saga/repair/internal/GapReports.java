@@ -48,7 +48,7 @@ record GapReports(
         String period = gap.since().equals(Instant.EPOCH) ? "before " : "between " + seconds(gap.since()) + " and ";
         UUID id = switch (outcome) {
             case DENIED, SILENCE -> unanswered;
-            case ANSWERED, NO_OUTBOX -> EventIds.derive(gap.id(), group, KIND + "/" + State.LOST, 0);
+            case ANSWERED, NO_OUTBOX -> EventIds.derive(gap.id(), group, KIND + "/" + gap.request(), 0);
             case REPEATED -> gap.id();
         };
         open(

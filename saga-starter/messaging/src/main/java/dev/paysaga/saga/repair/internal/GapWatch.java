@@ -60,8 +60,7 @@ public final class GapWatch {
     private boolean failedBefore;
     private boolean failed;
 
-    public GapWatch(
-            SagaProperties saga, PlatformTransactionManager transactions, ApplicationContext context) {
+    public GapWatch(SagaProperties saga, PlatformTransactionManager transactions, ApplicationContext context) {
         this.saga = saga;
         this.kafka = KafkaSettings.ofConsumers(context);
         this.context = context;

@@ -224,7 +224,7 @@ public final class GroupPositions {
     private void open(String topic, Finding finding, Map<Integer, Position> positions, TopicState state) {
         Cause cause = finding.cause();
         Instant since = readUpTo(
-                cause == Cause.RECREATED
+                cause != Cause.DELETED
                         ? positions.values()
                         : finding.partitions().stream().map(positions::get).toList());
         var from = new TreeMap<Integer, Long>();

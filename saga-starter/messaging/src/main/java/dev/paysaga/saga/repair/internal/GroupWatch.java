@@ -2,6 +2,7 @@ package dev.paysaga.saga.repair.internal;
 
 import dev.paysaga.saga.outbox.internal.RunningTime;
 import dev.paysaga.saga.repair.internal.PositionChanges.End;
+import dev.paysaga.wire.internal.MergedRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,6 +59,16 @@ public final class GroupWatch {
         boolean sampling = before == null || System.nanoTime() - before.nanos() > SAMPLE_INTERVAL.toNanos();
         RunningTime time = before == null || sampling ? RunningTime.read(service.jdbc) : before.time();
         var inspected = positions.inspect();
+        if (before == null) {
+            // The group's first fetch may come only after a truncated log has grown back.
+            inspected.forEach((partition, at) -> {
+                if (at.next() > positions.end(partition)
+                        && MergedRecords.isRefused(service.kafka, partition, at.next())) {
+                    positions.refused(partition, at.generation(), at.next());
+                    positions.inspect();
+                }
+            });
+        }
         if (sampling) {
             // Only now, when the topics are known to be the same as at the time of those ends.
             if (before != null) {

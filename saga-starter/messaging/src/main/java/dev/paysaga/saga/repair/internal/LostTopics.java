@@ -1,6 +1,5 @@
 package dev.paysaga.saga.repair.internal;
 
-import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.datasource.ConnectionPool;
@@ -53,11 +52,11 @@ public final class LostTopics implements Resends, AutoCloseable {
     private volatile List<ResendPlan> running = List.of();
     private volatile long nextCheck = System.nanoTime();
     private long nextCheckpoint = System.nanoTime();
-    private long lastWatermark = -1;
+    private volatile long lastWatermark = -1;
 
     /** @param source {@code ce_source} of the service's events */
     public LostTopics(String source, SagaProperties saga, ApplicationContext context) {
-        Map<String, Object> kafka = KafkaSettings.ofProducers(context);
+        Map<String, Object> kafka = RepairConfiguration.producerSettings(context);
         this.source = source;
         this.retention = saga.outbox().retention();
         this.ownPartitioner = !Collections.disjoint(
@@ -92,9 +91,10 @@ public final class LostTopics implements Resends, AutoCloseable {
         Map<String, Expected> stored = table.expected();
         var present = new HashMap<>(states.read(topics.keySet()));
         present.values().removeIf(state -> !state.hasAllOffsets());
-        boolean checkpoint = watermark != lastWatermark && System.nanoTime() - nextCheckpoint >= 0;
+        boolean checkpoint =
+                lastWatermark < 0 || (watermark != lastWatermark && System.nanoTime() - nextCheckpoint >= 0);
 
-        var decided = new HashMap<String, PublishedTopic>();
+        var decided = new HashMap<String, PublishedTopic.Step>();
         present.forEach((topic, state) -> {
             Expected expected = stored.get(topic);
             if (checkpoint || expected == null) {
@@ -113,10 +113,11 @@ public final class LostTopics implements Resends, AutoCloseable {
             lastWatermark = watermark;
             nextCheckpoint = System.nanoTime() + CHECKPOINT_INTERVAL.toNanos();
         }
-        topics.putAll(decided);
+        decided.forEach((topic, step) -> topics.put(topic, step.next()));
+        decided.values().forEach(step -> repairs.write(step.responses()));
     }
 
-    private PublishedTopic decide(String topic, TopicState state, Expected expected, List<Message> all) {
+    private PublishedTopic.Step decide(String topic, TopicState state, Expected expected, List<Message> all) {
         List<Message> requests =
                 all.stream().filter(request -> request.topic().equals(topic)).toList();
         Map<Integer, Long> deleted = expected.deletedFrom(state);
@@ -128,7 +129,6 @@ public final class LostTopics implements Resends, AutoCloseable {
 
         var step = topics.getOrDefault(topic, PublishedTopic.IDLE)
                 .on(new Facts(state, recreated, early ? deleted : Map.of(), requests, checkpoints, Instant.now()));
-        repairs.write(step.responses());
         if (step.next().due() != null) {
             LOG.warn("Kafka has lost records of topic {}. Those that the outbox has are published again", topic);
         } else if (!deleted.isEmpty()
@@ -139,7 +139,7 @@ public final class LostTopics implements Resends, AutoCloseable {
                 LOG.warn("Records of topic {} keep being deleted. They are sent again only on request", topic);
             }
         }
-        return step.next();
+        return step;
     }
 
     private void expectYoungRecords(String topic, TopicState state) {
@@ -169,7 +169,9 @@ public final class LostTopics implements Resends, AutoCloseable {
                         keysMove ? new Scope(job.scope().fromTx(), job.scope().until(), null) : job.scope();
                 plans.add(new ResendPlan(
                         name, scope, before, ConnectionPool.COMPENSATION.call(() -> RunningTime.read(table.jdbc()))));
-                acknowledged.keySet().removeIf(partition -> partition.topic().equals(name));
+                acknowledged
+                        .keySet()
+                        .removeIf(at -> scope.equals(Scope.ALL) && at.topic().equals(name));
             }
         });
         running = plans;
@@ -198,6 +200,7 @@ public final class LostTopics implements Resends, AutoCloseable {
                         topic.sent(new Resend(source, plan.before.id(), plan.before.ends(), complete, plan.oldest)));
             });
         }
+        lastWatermark = -1;
         nextCheck = System.nanoTime();
     }
 

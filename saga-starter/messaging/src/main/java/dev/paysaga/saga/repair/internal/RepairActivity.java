@@ -16,12 +16,16 @@ public final class RepairActivity {
     /** Intervals without a message after which the repair is over. */
     private static final int QUIET = 3;
 
+    /** In a row: a repair that is stuck must not suspend time-outs for good. */
+    private static final long MOST_NOTICES = Duration.ofHours(1).dividedBy(INTERVAL);
+
     private final String service;
     private final RepairTopic repairs;
     private final AtomicBoolean delayed = new AtomicBoolean();
 
     private volatile boolean watched;
     private volatile int quietFor = QUIET;
+    private long delayedFor;
     private @Nullable List<Message> seen;
 
     RepairActivity(String service, RepairTopic repairs) {
@@ -44,7 +48,8 @@ public final class RepairActivity {
     void exchange() {
         boolean news = false;
         try {
-            boolean notice = delayed.getAndSet(false);
+            delayedFor = delayed.getAndSet(false) ? delayedFor + 1 : 0;
+            boolean notice = delayedFor > 0 && delayedFor <= MOST_NOTICES;
             if ((notice || watched) && repairs.read() instanceof List<Message> messages) {
                 news = seen != null && !messages.isEmpty() && !seen.contains(messages.getLast());
                 seen = messages;

@@ -29,17 +29,18 @@ record Scope(long fromTx, Instant until, @Nullable Set<Integer> partitions) {
     /**
      * The rows from these offsets on.
      *
-     * @param before later checkpoints do not count
+     * @param before a time before a truncation; {@link Instant#MAX} if there was none
      * @param checkpoints oldest first
      */
     static Scope from(Map<Integer, Long> offsets, Instant before, List<Checkpoint> checkpoints, int partitions) {
-        // Added partitions move keys.
-        boolean keysStayed = checkpoints.stream().allMatch(point -> point.ends().size() == partitions);
+        // Added partitions move keys. A crash truncates other partitions too, where no fetch may be refused.
+        boolean onlyThese = before.equals(Instant.MAX)
+                && checkpoints.stream().allMatch(point -> point.ends().size() == partitions);
         return checkpoints.stream()
                 .takeWhile(point -> point.at().isBefore(before)
                         && offsets.entrySet().stream().allMatch(at -> point.end(at.getKey()) <= at.getValue()))
                 .reduce((earlier, later) -> later)
-                .map(point -> new Scope(point.watermark(), Instant.MAX, keysStayed ? offsets.keySet() : null))
+                .map(point -> new Scope(point.watermark(), Instant.MAX, onlyThese ? offsets.keySet() : null))
                 .orElse(ALL);
     }
 

@@ -25,7 +25,15 @@ final class ForgottenRepeatsTest {
     private static final ForgottenRepeats REPEATS = new ForgottenRepeats(
             day(20),
             Map.of("sales", day(35)),
-            List.of(new Gap(ANY, "sales", Cause.DELETED, day(25), day(27), ANY, State.REPAIRED, new Gap.Loss(null, 0, Map.of()))));
+            List.of(new Gap(
+                    ANY,
+                    "sales",
+                    Cause.DELETED,
+                    day(25),
+                    day(27),
+                    ANY,
+                    State.REPAIRED,
+                    new Gap.Loss(null, 0, Map.of()))));
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -174,6 +175,18 @@ final class GapTest {
     void a_resend_counts_only_while_the_topic_has_its_beginning(String topicId, long begin, boolean retained) {
         assertThat(new Resend("a", topicId, Map.of(0, begin), Instant.EPOCH, null).isRetainedIn(TOPIC))
                 .isEqualTo(retained);
+    }
+
+    @Test
+    void a_partition_is_repaired_whatever_kafka_does_to_the_others() {
+        Gap exhausted = gap(FIRST, Cause.DELETED, State.LOST, new Loss(Map.of(0, 5L), 2, Map.of(0, 20L, 1, 20L)));
+        Gap other = gap(SECOND, Cause.DELETED, State.WAITING, new Loss(Map.of(1, 5L), 0, Map.of()));
+        var goneFromFirst = new Resend("a", "new", Map.of(0, 9L, 1, 20L), Instant.EPOCH, null);
+
+        assertThat(other.following(exhausted).requestOf("group")).isPresent();
+        assertThat(other.on(new Gap.Facts(false, List.of(goneFromFirst), false, TOPIC), FIRST)
+                        .resend())
+                .isEqualTo(goneFromFirst);
     }
 
     private static Instant at(long second) {

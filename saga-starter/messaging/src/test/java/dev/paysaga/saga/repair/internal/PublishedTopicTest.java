@@ -36,7 +36,7 @@ final class PublishedTopicTest {
             before all checkpoints       | 35 | 2 | asked     |  9 |   0 |   | false
             a request of 0.6.0           | 35 | 2 | asked     |    |   0 |   | false
             keys have moved              | 35 | 3 | asked     | 25 | 200 |   | false
-            truncated after minute 2     |  0 | 2 | truncated | 45 | 100 |   | true
+            truncated after minute 2     |  0 | 2 | truncated | 45 | 100 |   | false
             the oldest were deleted      | 15 | 2 | deleted   | 10 | 100 | 2 | true
             nearly all were deleted      | 40 | 2 | deleted   | 10 | 100 |   | true
             the topic was created again  |  0 | 2 | recreated |    |   0 |   | false

@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -194,43 +192,38 @@ final class RepairLimitsIT extends PublisherAndConsumer {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_truncated_log_is_repaired(boolean groupOffsetIsLostToo, @TempDir Path data) throws Exception {
+    void a_truncated_log_is_repaired(boolean consumerRuns, @TempDir Path data) throws Exception {
         try (var crashing = KafkaBroker.startEmbedded(listeners -> Map.of("log.dirs", data.toString()))) {
             broker = crashing;
             broker.createTopics(List.of(BUMPS), 1);
             Path segment = data.resolve(BUMPS + "-0").resolve("0".repeat(20) + ".log");
-            long flushed;
-            try (var publisher = publisher()) {
-                relay(publisher, "flushed");
-                flushed = Files.size(segment);
-                try (var consumer = consumer(Map.of())) {
-                    relay(publisher, "read");
-                    awaitNotes(consumer, "flushed", "read");
-                }
-                relay(publisher, "unread");
-            }
-            if (groupOffsetIsLostToo) {
-                try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
-                    admin.alterConsumerGroupOffsets(
-                                    name + ".forward", Map.of(new TopicPartition(BUMPS, 0), new OffsetAndMetadata(1)))
-                            .all()
-                            .get();
-                }
-            }
-            broker.stop();
-            try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-                file.truncate(flushed);
-            }
-            Files.delete(data.resolve(".kafka_cleanshutdown"));
-            broker.restart();
-
             try (var publisher = publisher();
-                    var consumer = consumer(Map.of())) {
-                await(
-                        "the repair",
-                        () -> consumer.count("lane_gaps where cause = 'TRUNCATED' and state = 'REPAIRED'") == 1);
-                relay(publisher, "new");
-                awaitNotes(consumer, "flushed", "read", "unread", "new");
+                    var first = consumer(Map.of())) {
+                relay(publisher, "flushed");
+                long flushed = Files.size(segment);
+                relay(publisher, "read");
+                awaitNotes(first, "flushed", "read");
+                if (!consumerRuns) {
+                    first.context.close();
+                    relay(publisher, "unread");
+                }
+
+                broker.stop();
+                try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                    file.truncate(flushed);
+                }
+                Files.delete(data.resolve(".kafka_cleanshutdown"));
+                broker.restart();
+                if (consumerRuns) {
+                    // It gets an offset that the consumer has passed.
+                    announce(publisher, "unread");
+                }
+
+                try (var consumer = consumerRuns ? first : consumer(Map.of())) {
+                    awaitNotes(consumer, "flushed", "read", "unread");
+                    assertThat(consumer.count("lane_gaps where cause = 'TRUNCATED' and state = 'REPAIRED'"))
+                            .isOne();
+                }
             }
         }
     }
