@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * without other load; it takes about three minutes:
  *
  * <pre>
- * mvn verify -pl saga-starter/tests -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=RepairBenchmark
+ * mvn verify -pl saga-starter/tests -am -Dfailsafe.failIfNoSpecifiedTests=false -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=RepairBenchmark
  * </pre>
  *
  * <p>Kafka can delete only the beginning of a partition, so the older rows are in the outbox alone. Each loss directly follows a
