@@ -183,4 +183,10 @@ record CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> 
         return consumer.partitionsFor(partition.topic(), TIMEOUT).stream()
                 .anyMatch(info -> info.partition() == partition.partition() && info.leader() != null);
     }
+
+    /** The settings can contain passwords. */
+    @Override
+    public String toString() {
+        return "CatchUp";
+    }
 }

@@ -160,4 +160,10 @@ record TopicCreation(
             }
         }
     }
+
+    /** The settings can contain passwords. */
+    @Override
+    public String toString() {
+        return "TopicCreation" + topics;
+    }
 }
