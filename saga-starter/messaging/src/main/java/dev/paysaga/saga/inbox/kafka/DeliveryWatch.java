@@ -95,7 +95,7 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
     void look() {
         long now = System.nanoTime();
         if (!listening.getAsBoolean()) {
-            fails(now, "lost events are being repaired, or this service does not consume; see /actuator/health");
+            fails(now, "this service does not consume yet (see /actuator/health), or a service repairs a gap");
             return;
         }
         try {
