@@ -193,7 +193,7 @@ public final class LostTopics implements Resends, AutoCloseable {
         if (topics.get(plan.topic) instanceof PublishedTopic topic && topic.due() instanceof Job job) {
             ConnectionPool.COMPENSATION.run(() -> {
                 table.lowerCheckpoints(plan.topic, plan.scope.fromTx());
-                table.repaired(plan.topic, job.found());
+                table.repaired(plan.topic, plan.scope.equals(Scope.ALL) ? plan.before : job.found());
                 Instant complete = table.completeSince(plan.time.start(retention));
                 topics.put(
                         plan.topic,
