@@ -1,5 +1,6 @@
 package dev.paysaga.simulation;
 
+import dev.paysaga.events.RestockLine;
 import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 
@@ -230,8 +231,10 @@ public final class PaymentInvariants {
     private static @Nullable String restocked(Saga saga) {
         long requested = saga.refunds().stream()
                 .filter(refund -> refund.status() == RefundStatus.COMPLETED || refund.reversed())
-                .filter(refund -> !refund.terms().restock().isEmpty())
-                .count();
+                .flatMap(refund -> refund.terms().restock().stream())
+                .filter(line -> line.getSku().equals(SampleData.TEA))
+                .mapToLong(RestockLine::getQuantity)
+                .sum();
         // Order and inventory each consume RefundCompleted, so either can be behind.
         return requested == saga.unitsRestocked() || saga.lacksEvent()
                 ? null
