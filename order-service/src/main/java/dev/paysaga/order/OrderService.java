@@ -17,6 +17,7 @@ import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.store.DeadlineStore;
 import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
+import dev.paysaga.order.store.ReferenceLocks;
 import dev.paysaga.order.store.WorkOrderStore;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.Delivery;
@@ -27,12 +28,14 @@ import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +97,7 @@ public final class OrderService {
         }
     }
 
-    /** For an order without a reference. Call it on the thread of the request. */
+    /** For an order without a reference, or the first one of its reference. Call it on the thread of the request. */
     public Draft draft(Terms terms, Actor actor) {
         return new Draft(
                 Reactions.place(EventIds.next(System.currentTimeMillis()), terms),
@@ -102,12 +105,28 @@ public final class OrderService {
                 outbox.currentTraceparent());
     }
 
-    /** Those of these numbers that have an order. */
-    public Pending<List<OrderNumber>> used(List<OrderNumber> numbers, RoundTrip trip) {
-        return store.used(numbers, trip);
+    /** Tells which drafts can be placed together: those with a new number and, if they have one, a new reference. Ask once for each. */
+    public Pending<Predicate<Draft>> admit(List<Draft> drafts, RoundTrip trip) {
+        List<Terms> all = drafts.stream().map(draft -> draft.order().terms()).toList();
+        var references = ReferenceLocks.lockUnused(
+                all.stream()
+                        .map(Terms::scopedReference)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                trip);
+        var numbers = store.used(all.stream().map(Terms::number).toList(), trip);
+        return () -> {
+            var unusedReferences = new HashSet<>(references.get());
+            var usedNumbers = new HashSet<>(numbers.get());
+            return draft -> {
+                Terms terms = draft.order().terms();
+                return usedNumbers.add(terms.number())
+                        && (terms.reference() == null || unusedReferences.remove(terms.scopedReference()));
+            };
+        };
     }
 
-    /** Places orders in the caller's transaction. The round trip fails if one of their numbers is used. */
+    /** Places {@link #admit admitted} orders in the caller's transaction. The round trip fails if one of their numbers is used. */
     public void placeAll(List<Draft> drafts, RoundTrip trip) {
         LockedOrders orders = LockedOrders.none();
         drafts.forEach(draft -> orders.place(draft.decision, draft.cause, draft.traceparent));

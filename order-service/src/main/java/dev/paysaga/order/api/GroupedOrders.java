@@ -3,7 +3,6 @@ package dev.paysaga.order.api;
 import dev.paysaga.order.OrderService;
 import dev.paysaga.order.OrderService.Draft;
 import dev.paysaga.order.OrderValidator;
-import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.domain.request.OrderRequest;
 import dev.paysaga.order.store.StoredOrder;
@@ -13,7 +12,6 @@ import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.web.Caller;
 import java.net.URI;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,7 +19,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Places valid orders with new keys and numbers, and without a reference, in groups. All other requests go to {@link OrderApi#place}. */
+/** Places valid orders with new keys, numbers and references in groups. All other requests go to {@link OrderApi#place}. */
 @Component
 final class GroupedOrders implements GroupedPost<GroupedOrders.Request> {
 
@@ -37,12 +35,7 @@ final class GroupedOrders implements GroupedPost<GroupedOrders.Request> {
         this.json = json;
     }
 
-    record Request(Draft draft, URI location) {
-
-        OrderNumber number() {
-            return draft.order().terms().number();
-        }
-    }
+    record Request(Draft draft, URI location) {}
 
     @Override
     public String path() {
@@ -51,25 +44,21 @@ final class GroupedOrders implements GroupedPost<GroupedOrders.Request> {
 
     @Override
     public Optional<Request> read(byte[] body) {
-        return Caller.current().flatMap(caller -> {
+        return Caller.current().map(caller -> {
             Terms terms = OrderProblems.requireValid(
                     validator.validate(json.readValue(body, OrderRequest.class), access.placingMerchant(caller)));
-            if (terms.reference() != null) {
-                return Optional.empty();
-            }
             Draft draft = service.draft(terms, caller.actor());
-            return Optional.of(
-                    new Request(draft, OrderView.location(draft.order().orderId())));
+            return new Request(draft, OrderView.location(draft.order().orderId()));
         });
     }
 
     @Override
     public Pending<Predicate<Request>> admit(List<Request> group, RoundTrip trip) {
-        Pending<List<OrderNumber>> stored =
-                service.used(group.stream().map(Request::number).toList(), trip);
+        Pending<Predicate<Draft>> admission =
+                service.admit(group.stream().map(Request::draft).toList(), trip);
         return () -> {
-            var used = new HashSet<>(stored.get());
-            return request -> used.add(request.number());
+            Predicate<Draft> admits = admission.get();
+            return request -> admits.test(request.draft);
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.paysaga.order.store;
 
+import static dev.paysaga.order.store.ReferenceLocks.merchants;
+import static dev.paysaga.order.store.ReferenceLocks.names;
 import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.order.domain.Ack;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,19 +60,16 @@ public final class OrderStore {
             """.formatted(OPEN_OF_REFERENCES);
 
     /**
-     * A separate statement, so that it sees an order that was queued while this transaction waited for the earlier one. A queued order
-     * has the higher id, so the order of the locks is kept.
+     * A separate statement, so that it sees an order that was queued while this transaction waited for the earlier one. It runs for each
+     * event: the subselects hide the arrays' lengths, so that PostgreSQL reuses its plan.
      */
-    private static final String QUEUED_BEHIND =
-            "where order_id = any(array(%s)) and state = ? and waits_for = any(?) and order_id <> all(?) order by order_id for update"
-                    .formatted(OPEN_OF_REFERENCES);
+    private static final String OPEN_IDS = """
+            select unnest(array(select order_id from order_references o where o.reference = r.reference and o.merchant_id = r.merchant_id and open))
+            from unnest((select ?::text[]), (select ?::text[])) as r (merchant_id, reference)""";
 
-    /** The first order of a reference has no row to lock. Sorted, and taken before any row, so that they cannot deadlock. */
-    private static final String LOCK_REFERENCES = """
-            select pg_advisory_xact_lock(key)
-            from (select distinct hashtextextended('reference/' || merchant_id || '/' || reference, 0) as key
-                  from unnest(?::text[], ?::text[]) as r (merchant_id, reference) order by key) sorted
-            """;
+    /** A queued order has the higher id, so the order of the locks is kept. */
+    private static final String QUEUED_BEHIND =
+            "where order_id = any(?) and state = ? and waits_for = any(?) order by order_id for update";
 
     private static final String BY_ID = "where order_id = any(?) order by order_id for update";
 
@@ -202,7 +202,7 @@ public final class OrderStore {
         Object names = column(numbers, String[]::new, OrderNumber::outTradeNo);
         Pending<List<OrderRow>> rows;
         if (!references.isEmpty()) {
-            trip.list((row, number) -> number, LOCK_REFERENCES, merchants(references), names(references));
+            ReferenceLocks.lock(references, trip);
             rows = trip.list(
                     OrderRow::read,
                     OrderReader.lock(BY_ID_NUMBER_OR_REFERENCE),
@@ -242,19 +242,15 @@ public final class OrderStore {
         if (references.isEmpty()) {
             return rows;
         }
+        var others = new HashSet<>(jdbc.queryForList(OPEN_IDS, UUID.class, merchants(references), names(references)));
+        rows.forEach(row -> others.remove(row.orderId()));
+        if (others.isEmpty()) {
+            return rows;
+        }
         Object ids = column(rows, UUID[]::new, OrderRow::orderId);
         var all = new ArrayList<>(rows);
-        all.addAll(reader.lock(
-                QUEUED_BEHIND, merchants(references), names(references), OrderStatus.CREATED.code(), ids, ids));
+        all.addAll(reader.lock(QUEUED_BEHIND, others.toArray(UUID[]::new), OrderStatus.CREATED.code(), ids));
         return all;
-    }
-
-    private static Object merchants(Collection<Reference> references) {
-        return column(references, String[]::new, Reference::merchantId);
-    }
-
-    private static Object names(Collection<Reference> references) {
-        return column(references, String[]::new, Reference::name);
     }
 
     /** Locks this order. */

@@ -33,6 +33,10 @@ import org.springframework.transaction.TransactionExecutionListener;
 /** What a client observes when its order shares a transaction. {@link TwoReplicasIT} has the cases with several processes. */
 class GroupedOrdersIT extends OrderTestBase {
 
+    private static final String WALLET = "\"payerAccountId\": \"w\"";
+    private static final String CARD =
+            "\"payment\": {\"method\": \"CHECKOUT\", \"returnUrl\": \"https://shop.example/back\"}";
+
     @Autowired
     private ConfigurableTransactionManager transactions;
 
@@ -80,6 +84,44 @@ class GroupedOrdersIT extends OrderTestBase {
         assertThat(transactionsOfOrders()).containsExactly("OLD", "FIRST", "A B C");
         assertThat(List.of("A", "B", "C"))
                 .allSatisfy(number -> assertThat(published(idOf(number))).containsExactly("OrderPlaced"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, CARD})
+    void only_the_first_order_of_a_reference_joins_the_group(String payment) throws Exception {
+        attempt("USED-1", "USED", payment);
+
+        var responses = inOneGroup(List.of(
+                () -> attempt("A-1", "A", payment),
+                () -> attempt("A-2", "A", payment),
+                () -> attempt("USED-2", "USED", payment),
+                () -> attempt("B-1", "B", payment),
+                () -> order("c", "C")));
+
+        assertThat(responses).map(GroupedOrdersIT::outcome).containsOnly("202");
+        assertThat(transactionsOfOrders()).contains("A-1 B-1 C", "A-2", "USED-2");
+        assertThat(published(idOf("B-1"))).containsExactly("OrderPlaced");
+        assertThat(published(idOf("A-2"))).containsExactly("OrderQueued");
+        assertThat(published(idOf("USED-2"))).containsExactly("OrderQueued");
+        assertThat(json(responses.get(3))).isEqualTo(json(get("/v1/orders/" + idOf("B-1"))));
+    }
+
+    @Test
+    void a_second_order_waits_for_the_uncommitted_group_with_its_reference() throws Exception {
+        var first = heldBeforeItsCommit(() -> attempt("A-1", "A", CARD));
+        var second = start(() -> attempt("A-2", "A", CARD));
+        await(() -> second.isDone()
+                || jdbc.sql(
+                                "select count(*) > 0 from pg_stat_activity where wait_event = 'advisory' and datname = current_database()")
+                        .query(Boolean.class)
+                        .single());
+
+        mayCommit.complete(null);
+
+        assertThat(List.of(first.get(), second.get()))
+                .map(GroupedOrdersIT::outcome)
+                .containsOnly("202");
+        assertThat(published(idOf("A-2"))).containsExactly("OrderQueued");
     }
 
     @Test
@@ -153,6 +195,10 @@ class GroupedOrdersIT extends OrderTestBase {
     }
 
     private Future<HttpResponse<String>> heldBeforeItsCommit() {
+        return heldBeforeItsCommit(() -> order("first", "FIRST"));
+    }
+
+    private Future<HttpResponse<String>> heldBeforeItsCommit(Callable<HttpResponse<String>> request) {
         transactions.setTransactionExecutionListeners(List.of(new TransactionExecutionListener() {
             @Override
             public void beforeCommit(TransactionExecution execution) {
@@ -162,7 +208,7 @@ class GroupedOrdersIT extends OrderTestBase {
                 }
             }
         }));
-        var first = start(() -> order("first", "FIRST"));
+        var first = start(request);
         await(committing::isDone);
         return first;
     }
@@ -189,6 +235,17 @@ class GroupedOrdersIT extends OrderTestBase {
 
     private HttpResponse<String> order(String key, String number) throws Exception {
         return send("POST", "/v1/orders", TWO_TEAS.replace("T-1", number), token, Map.of("Idempotency-Key", key));
+    }
+
+    private HttpResponse<String> attempt(String number, String reference, String payment) throws Exception {
+        return send(
+                "POST",
+                "/v1/orders",
+                """
+                {"outTradeNo": "%s", "reference": "%s", %s, "currency": "EUR",
+                 "lines": [{"sku": "tea", "quantity": 2, "unitPrice": 300}]}""".formatted(number, reference, payment),
+                token,
+                Map.of("Idempotency-Key", number));
     }
 
     private List<String> transactionsOfOrders() {

@@ -138,6 +138,25 @@ final class TwoReplicasIT {
         assertThat(published()).isEqualTo(1);
     }
 
+    @Test
+    void of_concurrent_orders_with_one_reference_only_one_is_started() {
+        for (int reference = 0; reference < 30; reference++) {
+            var sent = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+            for (OrderProcess replica : List.of(holder, other, holder, other)) {
+                String number = UUID.randomUUID().toString();
+                String body = order.replace("\"T-1\"", "\"%s\", \"reference\": \"R-%d\"".formatted(number, reference));
+                sent.add(http.sendAsync(
+                        request(replica.address(), Map.of("Idempotency-Key", number), body),
+                        HttpResponse.BodyHandlers.ofString()));
+            }
+            assertThat(sent).map(response -> response.join().statusCode()).containsOnly(202);
+        }
+
+        assertThat(orders()).isEqualTo(120);
+        assertThat(count("select count(*) from orders where merchant_id = ? and waits_for is null", merchant))
+                .isEqualTo(30);
+    }
+
     private List<HttpResponse<String>> atOnce(int count, IntFunction<String> keys) {
         List<CompletableFuture<HttpResponse<String>>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -252,11 +271,15 @@ final class TwoReplicasIT {
     }
 
     private HttpRequest request(URI address, Map<String, String> headers) {
+        return request(address, headers, order);
+    }
+
+    private HttpRequest request(URI address, Map<String, String> headers, String body) {
         var request = HttpRequest.newBuilder(address.resolve("/v1/orders"))
                 .header("Authorization", "Bearer " + TestTokens.token(merchant, "orders:write"))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key)
-                .POST(HttpRequest.BodyPublishers.ofString(order));
+                .POST(HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::setHeader);
         return request.build();
     }
