@@ -62,6 +62,9 @@ public final class BenchCommand extends PaysagaCommand {
     @Option(names = "--passes", description = "Number of comparisons; the median is reported (5; with --quick 3).")
     private @Nullable Integer passes;
 
+    @Option(names = "--references", description = "Give each order a new reference, as a shop does.")
+    private boolean references;
+
     @Override
     public Integer call() throws SQLException {
         var plan = new Bench.Plan(
@@ -75,7 +78,7 @@ public final class BenchCommand extends PaysagaCommand {
                 Duration.ofSeconds(quick ? 5 : 10),
                 Duration.ofSeconds(quick ? 10 : 60));
         PaymentSystem system = system();
-        return new Bench(system, target(system), Terminal.OUT::println).run(plan) ? 0 : 1;
+        return new Bench(system, target(system).withReferences(references), Terminal.OUT::println).run(plan) ? 0 : 1;
     }
 
     private int or(@Nullable Integer chosen, int usual, int whenQuick) {

@@ -35,6 +35,9 @@ final class BenchSustainedCommand extends PaysagaCommand {
             description = "Warm up for at least this long, and print each round's rate.")
     private int warmUp;
 
+    @Option(names = "--references", description = "Give each order a new reference, as a shop does.")
+    private boolean references;
+
     @Override
     public Integer call() throws Exception {
         if (seconds < 1 || orders < 1 || maxRate < 1) {
@@ -44,7 +47,8 @@ final class BenchSustainedCommand extends PaysagaCommand {
             throw new StackFailure("--warm-up cannot be negative.");
         }
         PaymentSystem system = system();
-        var bench = new SustainedBench(system, BenchCommand.target(system), Terminal.OUT::println);
+        var bench = new SustainedBench(
+                system, BenchCommand.target(system).withReferences(references), Terminal.OUT::println);
         bench.keepBusy(Duration.ofSeconds(warmUp), orders);
         return bench.run(Duration.ofSeconds(seconds), orders, maxRate) ? 0 : 1;
     }

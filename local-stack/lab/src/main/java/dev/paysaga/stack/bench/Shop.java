@@ -99,7 +99,8 @@ final class Shop {
         String lines = products == 1
                 ? line(first, 3)
                 : line(first, 1) + "," + line((first + random.nextInt(1, products)) % products, 2);
-        String body = "{\"outTradeNo\":\"" + UUID.randomUUID() + "\",\"payerAccountId\":\"payer-"
+        String reference = target.references() ? "\"reference\":\"" + UUID.randomUUID() + "\"," : "";
+        String body = "{" + reference + "\"outTradeNo\":\"" + UUID.randomUUID() + "\",\"payerAccountId\":\"payer-"
                 + random.nextInt(WALLETS) + "\",\"currency\":\"EUR\",\"lines\":[" + lines + "]}";
         List<URI> replicas = target.order();
         return send(replicas.get(Math.floorMod(turn.getAndIncrement(), replicas.size())), "/v1/orders", body);

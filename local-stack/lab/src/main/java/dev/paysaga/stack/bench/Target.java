@@ -14,6 +14,7 @@ import java.util.Map;
  * @param account base address of account-service
  * @param bootstrapServers the Kafka brokers
  * @param databases the services' databases by service name, opened as an administrator
+ * @param references whether each wallet order gets a new {@code reference}
  */
 public record Target(
         List<URI> order,
@@ -22,7 +23,23 @@ public record Target(
         String bootstrapServers,
         Map<String, Database> databases,
         Tokens tokens,
-        ResidentMemory residentMemory) {
+        ResidentMemory residentMemory,
+        boolean references) {
+
+    public Target(
+            List<URI> order,
+            URI inventory,
+            URI account,
+            String bootstrapServers,
+            Map<String, Database> databases,
+            Tokens tokens,
+            ResidentMemory residentMemory) {
+        this(order, inventory, account, bootstrapServers, databases, tokens, residentMemory, false);
+    }
+
+    Target withReferences(boolean wanted) {
+        return new Target(order, inventory, account, bootstrapServers, databases, tokens, residentMemory, wanted);
+    }
 
     /** Opens a connection that the caller closes. */
     @FunctionalInterface
