@@ -37,7 +37,7 @@ public class Recorders {
      * The pause after a poll that was not full. No order waits for the console, so it does not follow the {@code Pacer}'s rule: its short
      * pauses at low load would double the console's CPU time.
      */
-    private static final Duration BETWEEN_POLLS = Duration.ofMillis(100);
+    private static final Duration BETWEEN_POLLS = Duration.ofMillis(400);
 
     /** Not with each poll, which would wait for the broker. After a crash, records are read again and change nothing. */
     private static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
