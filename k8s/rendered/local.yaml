@@ -123,12 +123,13 @@ data:
   JDK_JAVA_OPTIONS: -XX:TieredStopAtLevel=1
   PAYSAGA_CONSOLE_PUBLICURL: http://localhost:8080
   SAGA_SCHEMA_REGISTRY_URL: http://registry:8080/apis/ccompat/v7
+  SAGA_TAKEOVER_QUICK: "true"
   SPRING_CONFIG_IMPORT: configtree:/run/secrets/paysaga/
   SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka:9092
   SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION: file:/run/secrets/tokens/public.pem
 kind: ConfigMap
 metadata:
-  name: paysaga-4248g5gfbk
+  name: paysaga-ht5cc5m85d
   namespace: paysaga
 ---
 apiVersion: v1
@@ -481,7 +482,7 @@ spec:
           value: /run/secrets/paysaga/provider-keys
         envFrom:
         - configMapRef:
-            name: paysaga-4248g5gfbk
+            name: paysaga-ht5cc5m85d
         image: paysaga/account:0.7.0
         lifecycle:
           preStop:
@@ -632,7 +633,7 @@ spec:
           value: http://notification-replicas:9080/
         envFrom:
         - configMapRef:
-            name: paysaga-4248g5gfbk
+            name: paysaga-ht5cc5m85d
         image: paysaga/console:0.7.0
         lifecycle:
           preStop:
@@ -789,7 +790,7 @@ spec:
           value: http://order-service
         envFrom:
         - configMapRef:
-            name: paysaga-4248g5gfbk
+            name: paysaga-ht5cc5m85d
         image: paysaga/inventory:0.7.0
         lifecycle:
           preStop:
@@ -938,7 +939,7 @@ spec:
           value: /run/secrets/paysaga/webhook-keys
         envFrom:
         - configMapRef:
-            name: paysaga-4248g5gfbk
+            name: paysaga-ht5cc5m85d
         image: paysaga/notification:0.7.0
         lifecycle:
           preStop:
@@ -1094,7 +1095,7 @@ spec:
           value: http://notification-service
         envFrom:
         - configMapRef:
-            name: paysaga-4248g5gfbk
+            name: paysaga-ht5cc5m85d
         image: paysaga/order:0.7.0
         lifecycle:
           preStop:
@@ -1604,6 +1605,8 @@ spec:
           value: "1"
         - name: KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR
           value: "1"
+        - name: KAFKA_GROUP_MIN_SESSION_TIMEOUT_MS
+          value: "2000"
         - name: KAFKA_HEAP_OPTS
           value: -Xmx320m -Xms320m
         image: apache/kafka:4.4.0

@@ -26,6 +26,8 @@ spec:
       offsets.topic.replication.factor: 3
       transaction.state.log.replication.factor: 3
       transaction.state.log.min.isr: 2
+      # For SAGA_TAKEOVER_QUICK.
+      group.min.session.timeout.ms: 2000
   entityOperator:
     userOperator:
       secretPrefix: kafka-

@@ -63,6 +63,7 @@ spec:
             - { name: KAFKA_TRANSACTION_STATE_LOG_MIN_ISR, value: "1" }
             - { name: KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR, value: "1" }
             - { name: KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR, value: "1" }
+            - { name: KAFKA_GROUP_MIN_SESSION_TIMEOUT_MS, value: "2000" }
             - { name: KAFKA_HEAP_OPTS, value: "-Xmx320m -Xms320m" }
           ports:
             - { name: kafka, containerPort: 9092 }

@@ -86,6 +86,7 @@ public final class KafkaProcess implements StackProcess {
                 share.coordinator.state.topic.min.isr=1
                 share.coordinator.state.topic.num.partitions=4
                 group.initial.rebalance.delay.ms=0
+                group.min.session.timeout.ms=2000
                 broker.session.timeout.ms=3000
                 broker.heartbeat.interval.ms=500
                 num.recovery.threads.per.data.dir=4

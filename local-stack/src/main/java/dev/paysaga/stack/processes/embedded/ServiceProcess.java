@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class ServiceProcess implements StackProcess {
     private static final String API_BASE = "ACCOUNT_STRIPE_API_BASE";
     private static final String CHANGES = "ORDER_REQUESTS_CHANGES";
+    private static final String QUICK_TAKEOVER = "SAGA_TAKEOVER_QUICK";
 
     private final Layout layout;
     private final Ports ports;
@@ -109,6 +110,7 @@ final class ServiceProcess implements StackProcess {
         environment.put("SAGA_RELAY_USERNAME", Databases.relay(service));
         environment.put("SAGA_RELAY_PASSWORD", secrets.password(Databases.relay(service)));
         environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:" + wiring.kafka(service));
+        environment.put(QUICK_TAKEOVER, System.getenv().getOrDefault(QUICK_TAKEOVER, "true"));
         environment.put("SAGA_SCHEMA_REGISTRY_URL", ports.registryUrl());
         environment.put(
                 "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION",

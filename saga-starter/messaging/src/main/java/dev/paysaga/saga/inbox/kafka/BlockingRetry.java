@@ -4,6 +4,7 @@ import dev.paysaga.saga.inbox.DatabaseBehind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -35,6 +36,7 @@ final class BlockingRetry implements CommonErrorHandler {
 
     private final ExponentialBackOff backOff;
     private final LaneProgress progress;
+    private final Predicate<Exception> endsWithRestart;
 
     /** Each consumer has a thread of its own. */
     private final ThreadLocal<@Nullable FailuresInARow> failuresInARow = new ThreadLocal<>();
@@ -49,7 +51,8 @@ final class BlockingRetry implements CommonErrorHandler {
         }
     }
 
-    BlockingRetry(Duration first, Duration longest, LaneProgress progress) {
+    BlockingRetry(Duration first, Duration longest, LaneProgress progress, Predicate<Exception> endsWithRestart) {
+        this.endsWithRestart = endsWithRestart;
         this.progress = progress;
         this.backOff = new ExponentialBackOff(first.toMillis(), 2);
         backOff.setMaxInterval(longest.toMillis());
@@ -76,6 +79,8 @@ final class BlockingRetry implements CommonErrorHandler {
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
         if (thrown instanceof InvalidOffsetException refusal) {
             progress.placement().refused(consumer, refusal);
+        } else if (endsWithRestart.test(thrown)) {
+            sleep(container, backOff.getMaxInterval());
         } else {
             pause(thrown, container, "a poll");
         }
@@ -130,8 +135,12 @@ final class BlockingRetry implements CommonErrorHandler {
                     pause,
                     cause.toString());
         }
+        sleep(container, pause);
+    }
+
+    private static void sleep(MessageListenerContainer container, long millis) {
         try {
-            ListenerUtils.stoppableSleep(container, pause);
+            ListenerUtils.stoppableSleep(container, millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

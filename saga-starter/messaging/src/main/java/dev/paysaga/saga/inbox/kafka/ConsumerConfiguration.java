@@ -49,7 +49,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /** The beans that consume events from Kafka. The inbox's auto-configuration imports them. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(AccessCheckProperties.class)
+@EnableConfigurationProperties({AccessCheckProperties.class, TakeoverProperties.class})
 @Import(RepairConfiguration.class)
 public final class ConsumerConfiguration {
 
@@ -210,6 +210,7 @@ public final class ConsumerConfiguration {
         @Bean
         LaneContainers laneContainers(
                 SagaProperties properties,
+                TakeoverProperties takeover,
                 ObjectProvider<Participant<?>> participant,
                 ObjectProvider<InboxProcessor> processor,
                 CompensationLimit limit,
@@ -220,6 +221,7 @@ public final class ConsumerConfiguration {
                 ObjectProvider<MeterRegistry> meters) {
             return LaneContainers.of(
                     properties,
+                    takeover,
                     participant(participant),
                     processor.getObject(),
                     limit,

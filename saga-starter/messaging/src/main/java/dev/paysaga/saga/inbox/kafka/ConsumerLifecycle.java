@@ -30,7 +30,10 @@ final class ConsumerLifecycle implements SmartLifecycle {
 
     /** The listener container of one lane. */
     record LaneContainer(
-            Lane lane, LaneListener listener, ConcurrentMessageListenerContainer<byte[], byte[]> container) {}
+            Lane lane,
+            LaneListener listener,
+            ShortSession session,
+            ConcurrentMessageListenerContainer<byte[], byte[]> container) {}
 
     /** The phase of Spring Kafka's own listeners: after the relay's slot exists, without which announced events would be lost. */
     private static final int PHASE = Integer.MAX_VALUE - 100;
@@ -147,7 +150,9 @@ final class ConsumerLifecycle implements SmartLifecycle {
     private synchronized void restartStopped() {
         for (LaneContainer lane : lanes) {
             boolean runs = lane.container().isRunning() && lane.container().isInExpectedState();
-            if (listening && !runs) {
+            if (listening && lane.session().fallBack(lane.container())) {
+                start(lane);
+            } else if (listening && !runs) {
                 if (lane.listener().stopFailure() == null) {
                     log.error("The {} consumers have stopped and are restarted", lane.lane());
                 }

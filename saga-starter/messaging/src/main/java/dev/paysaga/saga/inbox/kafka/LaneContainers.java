@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.ConsumerFactory;
@@ -45,12 +44,6 @@ record LaneContainers(
         @Nullable CatchUp catchUp) {
 
     static final LaneContainers NONE = new LaneContainers(List.of(), Set.of(), null);
-
-    /**
-     * The partitions of a killed replica wait this long for another one. Kafka's default of 45 s would delay orders too long; with
-     * less than 10 s a long garbage collection would count as a crash.
-     */
-    private static final String SESSION_TIMEOUT_MS = "10000";
 
     /**
      * The broker answers an empty fetch after this time; it answers at once when there is an event. Kafka's default is half of it. A
@@ -81,6 +74,7 @@ record LaneContainers(
      */
     static LaneContainers of(
             SagaProperties properties,
+            TakeoverProperties takeover,
             Participant<?> participant,
             InboxProcessor processor,
             CompensationLimit limit,
@@ -120,8 +114,12 @@ record LaneContainers(
                 settings.setIdleEventInterval(COMPARISON_INTERVAL.toMillis());
                 settings.setIdleBeforeDataMultiplier(1);
                 var consumers = consumers(group(properties, lane), maxPoll, consumerSettings, meters);
+                var session = new ShortSession(consumers, takeover, consumerSettings);
                 containers.add(new LaneContainer(
-                        lane, listener, container(properties, lane, listener, settings, consumers, progress)));
+                        lane,
+                        listener,
+                        session,
+                        container(properties, lane, listener, settings, consumers, progress, session)));
             }
         }
         var catchUp = new CatchUp(
@@ -163,7 +161,8 @@ record LaneContainers(
             LaneListener listener,
             ContainerProperties settings,
             ConsumerFactory<byte[], byte[]> consumers,
-            LaneProgress progress) {
+            LaneProgress progress,
+            ShortSession session) {
         String group = group(properties, lane);
         settings.setGroupId(group);
         settings.setAckMode(AckMode.TIME);
@@ -175,7 +174,8 @@ record LaneContainers(
         settings.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
         var idle = new IdlePartitions();
         idle.watch(settings, listener);
-        var container = PlacedContainers.of(consumers, settings, progress, properties.consumer());
+        var container =
+                PlacedContainers.of(consumers, settings, progress, properties.consumer(), session::recordRefusal);
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ListenerContainerPartitionIdleEvent partition) {
                 idle.commit(partition);
@@ -195,9 +195,6 @@ record LaneContainers(
     private static ConsumerFactory<byte[], byte[]> consumers(
             String group, int maxPollRecords, Map<String, Object> consumerSettings, MeterRegistry meters) {
         Map<String, Object> settings = PlacedContainers.settings(consumerSettings);
-        if (!isSetByBroker(settings)) {
-            settings.putIfAbsent(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, SESSION_TIMEOUT_MS);
-        }
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, group);
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
@@ -205,12 +202,5 @@ record LaneContainers(
         var consumers = new DefaultKafkaConsumerFactory<byte[], byte[]>(settings);
         consumers.addListener(new MicrometerConsumerListener<>(meters));
         return consumers;
-    }
-
-    /** With the group protocol {@code consumer} the broker sets the session time-out, and refuses clients that do. */
-    private static boolean isSetByBroker(Map<String, Object> settings) {
-        return GroupProtocol.CONSUMER
-                .name()
-                .equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)));
     }
 }

@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.wire.internal.MergedRecords;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -23,18 +24,24 @@ final class PlacedContainers {
     static Map<String, Object> settings(Map<String, Object> ofApplication) {
         Map<String, Object> settings = MergedRecords.strict(ofApplication);
         settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
+        ShortSession.addUsualTimeout(settings);
         return settings;
     }
 
-    /** @param consumers with the {@link #settings} */
+    /**
+     * @param consumers with the {@link #settings}
+     * @param endsWithRestart whether the container's owner restarts it after this failure of a poll, which is then not logged
+     */
     static ConcurrentMessageListenerContainer<byte[], byte[]> of(
             ConsumerFactory<byte[], byte[]> consumers,
             ContainerProperties properties,
             LaneProgress progress,
-            SagaProperties.Consumer backOff) {
+            SagaProperties.Consumer backOff,
+            Predicate<Exception> endsWithRestart) {
         properties.setConsumerRebalanceListener(progress);
         var container = new ConcurrentMessageListenerContainer<>(consumers, properties);
-        container.setCommonErrorHandler(new BlockingRetry(backOff.firstBackOff(), backOff.maxBackOff(), progress));
+        container.setCommonErrorHandler(
+                new BlockingRetry(backOff.firstBackOff(), backOff.maxBackOff(), progress, endsWithRestart));
         container.setBatchInterceptor(new BatchInterceptor<>() {
             /** Spring calls this before each poll. */
             @Override

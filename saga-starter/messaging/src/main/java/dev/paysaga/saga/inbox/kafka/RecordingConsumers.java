@@ -69,6 +69,10 @@ public final class RecordingConsumers {
             }
         });
         return PlacedContainers.of(
-                new DefaultKafkaConsumerFactory<>(PlacedContainers.settings(settings)), properties, progress, backOff);
+                new DefaultKafkaConsumerFactory<>(PlacedContainers.settings(settings)),
+                properties,
+                progress,
+                backOff,
+                failure -> false);
     }
 }

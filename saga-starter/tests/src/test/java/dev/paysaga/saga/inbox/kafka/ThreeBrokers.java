@@ -155,6 +155,7 @@ final class ThreeBrokers implements AutoCloseable {
                 auto.create.topics.enable=false
                 offsets.topic.num.partitions=1
                 group.initial.rebalance.delay.ms=0
+                group.min.session.timeout.ms=2000
                 log.cleaner.dedupe.buffer.size=4194304
                 broker.heartbeat.interval.ms=500
                 initial.broker.registration.timeout.ms=180000

@@ -186,6 +186,7 @@ final class ThreeBrokersIT extends PublisherAndConsumer {
         var properties = super.properties(database, service);
         properties.put("spring.kafka.bootstrap-servers", cluster.bootstrapServers());
         properties.put("saga.partitions", 3);
+        properties.put("saga.takeover.quick", true);
         properties.put("saga.replication-factor", 3);
         // Clients leave a broker that does not respond sooner than after Kafka's 30 seconds.
         properties.put("spring.kafka.properties.request.timeout.ms", 10_000);
