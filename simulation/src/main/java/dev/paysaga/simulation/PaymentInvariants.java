@@ -1,12 +1,12 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.events.RestockLine;
 import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.OrderLine;
+import dev.paysaga.events.RestockLine;
 import dev.paysaga.explorer.Invariant;
 import dev.paysaga.explorer.View;
 import dev.paysaga.inventory.domain.Reason;

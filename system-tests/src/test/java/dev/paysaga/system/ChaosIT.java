@@ -2,6 +2,7 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.stack.processes.Databases;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +42,17 @@ class ChaosIT {
                         "account provider's response: PaymentCaptured ok ok ok",
                         "inventory PaymentDeclined ok ok ok",
                         "notification OrderRefunded ok n/a ok");
+    }
+
+    @Test
+    @Tag("chaos")
+    void the_second_replica_of_each_service_takes_over() {
+        CommandLine.Result replicas = PAYSAGA.run("chaos", "replicas");
+
+        assertClean(replicas);
+        for (String service : Databases.SERVICES) {
+            assertThat(replicas.output()).containsPattern(service + "(#2)? killed +recovered after");
+        }
     }
 
     /** On a stack of its own, which these faults change permanently. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.paysaga.stack.processes.PaymentSystem;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -89,10 +90,22 @@ public final class Services {
         return system.webhookHost();
     }
 
-    /** The base address of the next replica. */
-    private URI next(String service) {
-        long number = 1 + turn.getAndIncrement() % replicas.getOrDefault(service, 1);
-        return address(number == 1 ? service : service + "#" + number);
+    /** Sends it to the next replica that accepts the connection. */
+    private HttpResponse<String> send(HttpRequest.Builder request, String service, String path)
+            throws IOException, InterruptedException {
+        int count = Math.max(1, replicas.getOrDefault(service, 1));
+        long first = turn.getAndIncrement();
+        for (int tried = 0; ; tried++) {
+            long number = 1 + (first + tried) % count;
+            URI replica = address(number == 1 ? service : service + "#" + number);
+            try {
+                return http.send(request.uri(replica.resolve(path)).build(), HttpResponse.BodyHandlers.ofString());
+            } catch (ConnectException refused) {
+                if (tried + 1 == count) {
+                    throw refused;
+                }
+            }
+        }
     }
 
     /** Base address of a service, such as {@code order}, or of one of its replicas, such as {@code order#2}. */
@@ -122,7 +135,7 @@ public final class Services {
             @Nullable String key,
             Map<String, String> additional)
             throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(next(service).resolve(path))
+        HttpRequest.Builder request = HttpRequest.newBuilder()
                 .timeout(ATTEMPT_TIMEOUT)
                 .header("Authorization", "Bearer " + token)
                 .method(
@@ -136,7 +149,7 @@ public final class Services {
         }
         additional.forEach(request::header);
         try {
-            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = send(request, service, path);
             return new Answer(response.statusCode(), response.headers().map(), json(response.body()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

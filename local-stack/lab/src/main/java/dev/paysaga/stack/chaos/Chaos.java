@@ -35,7 +35,6 @@ import dev.paysaga.stack.chaos.verdict.WebhookAudit;
 import dev.paysaga.stack.client.LedgerClient;
 import dev.paysaga.stack.client.NoResponse;
 import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.InFlight;
 import dev.paysaga.stack.processes.Layout;
@@ -53,7 +52,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -65,12 +63,11 @@ public final class Chaos {
     /** Longer than the longest deadline of an order, which is five minutes. */
     private static final Duration SETTLING = Duration.ofMinutes(10);
 
-    private static final int FIRST_CLIENTS_SECONDS = 180;
-
     private static final Duration REMIND_EVERY = Duration.ofSeconds(20);
 
     private final PaymentSystem system;
     private final PrintStream out;
+    private final Map<String, Integer> replicas;
     private final Services services;
     private final RunLog log = new RunLog();
     private final RequestGaps gaps = new RequestGaps();
@@ -103,6 +100,7 @@ public final class Chaos {
         this.system = system;
         this.out = out;
         this.runner = new ScheduleRunner(log, out);
+        this.replicas = replicas;
         this.services = new Services(system, replicas);
     }
 
@@ -198,6 +196,22 @@ public final class Chaos {
         }
     }
 
+    /** Kills one of the two replicas of each service in turn. A clean run's page leaves out the warm-up. */
+    ChaosResult replicas(long seed) {
+        var kills = new ReplicaKills(system, runner, out);
+        ChaosResult result = check(
+                seed,
+                ReplicaKills.SETTING,
+                (number, random) -> ClientTask.draw(random),
+                null,
+                new LinkedHashMap<>(),
+                kills::run);
+        orderTimes = orderTimes.stream()
+                .filter(order -> !result.clean() || order.requested().isAfter(kills.warmSince()))
+                .toList();
+        return result;
+    }
+
     /** The HTML page of the run that has just ended. The databases must still be up. */
     String page(ChaosResult result, String command) {
         return new RunPage(
@@ -259,24 +273,15 @@ public final class Chaos {
         long seed = ThreadLocalRandom.current().nextLong(1_000_000);
         ClientLoad.TaskChoice tasks = (number, random) -> ClientTask.draw(random);
         return check(seed, setting, tasks, cards, new LinkedHashMap<>(), (clients, supervisor, recovery) -> {
-            var over = new AtomicBoolean();
-            CompletableFuture<Void> load = CompletableFuture.runAsync(
-                    () -> clients.run(rate, number -> !over.get()), Thread::startVirtualThread);
-            try {
-                Await.until(
-                        "clients are served",
-                        FIRST_CLIENTS_SECONDS,
-                        () -> clients.outcomes().finished() > 5L * rate);
+            clients.runDuring(rate, () -> {
+                clients.awaitFurther(5L * rate);
                 for (List<String> group : groups) {
                     group.forEach(supervisor::holdDown);
                     step.accept(group);
                     group.forEach(supervisor::release);
                     group.forEach(victim -> log.add(victim + " was " + fault));
                 }
-            } finally {
-                over.set(true);
-                load.join();
-            }
+            });
             return Evidence.Faults.injected(groups.size());
         });
     }
@@ -355,7 +360,7 @@ public final class Chaos {
         CardVerdict cardVerdict =
                 cards == null ? null : new CardVerdict(system.databases(), cards, new UnknownRefunds(system, run), run);
         // Its own connections, so that it does not wait for those of the clients.
-        var recovery = new RecoveryProbe(new Services(system), "probe-" + run);
+        var recovery = new RecoveryProbe(new Services(system, replicas), "probe-" + run);
         try (var requests = new OrderRequestPublisher(system, promises);
                 var supervisor = new ProcessSupervisor(system, log, processes, abandoned::get);
                 var servers = new MerchantServers(new Services(system))) {

@@ -50,19 +50,28 @@ public final class ChaosCommand extends PaysagaCommand {
     /** From this number of minutes on, faster starts save more time than the creation of their caches takes. */
     private static final int LONG_RUN_MINUTES = 10;
 
-    /** The options that do not choose random faults. */
-    private static final Set<String> OF_STEPS = Set.of("--against", "--markdown", "--html");
-
     enum Mode {
         RANDOM,
-        STEPS
+        STEPS,
+        REPLICAS;
+
+        boolean takes(String option) {
+            return switch (option) {
+                case "--html", "--markdown" -> true;
+                case "--against" -> this != REPLICAS;
+                case "--seed" -> this != STEPS;
+                default -> this == RANDOM;
+            };
+        }
     }
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "steps",
-            description = "Kill each service at each step of the saga, instead of injecting random faults."
-                    + " Takes only --against, --html and --markdown.")
+            paramLabel = "steps|replicas",
+            description = {
+                "steps: kill each service at each step of the saga, instead of injecting random faults. Takes only --against, --html and --markdown.",
+                "replicas: kill one of two replicas of each service in turn. Takes only --seed, --html and --markdown."
+            })
     private Mode mode = Mode.RANDOM;
 
     @Spec
@@ -140,8 +149,9 @@ public final class ChaosCommand extends PaysagaCommand {
     public Integer call() {
         for (OptionSpec option :
                 Objects.requireNonNull(typed).commandLine().getParseResult().matchedOptions()) {
-            if (mode == Mode.STEPS && !OF_STEPS.contains(option.longestName())) {
-                throw usageError(option.longestName() + " does not apply to chaos steps");
+            if (!mode.takes(option.longestName())) {
+                throw usageError(option.longestName() + " does not apply to chaos "
+                        + mode.name().toLowerCase(Locale.ROOT));
             }
         }
         if (html != null
@@ -216,6 +226,9 @@ public final class ChaosCommand extends PaysagaCommand {
         if (mode == Mode.STEPS) {
             return "chaos steps" + backend;
         }
+        if (mode == Mode.REPLICAS) {
+            return "chaos replicas --seed " + usedSeed;
+        }
         Set<Fault> named = namedFaults();
         return "chaos --minutes " + plain(minutes) + " --rate " + rate + " --seed " + usedSeed + " --every "
                 + plain(every)
@@ -251,10 +264,15 @@ public final class ChaosCommand extends PaysagaCommand {
         Stack direct = stack();
         direct.usePooler(pooler);
         var proxies = new Proxies(direct.ports());
-        Stack stack = direct.withWiring(proxies);
+        Stack stack = mode == Mode.REPLICAS ? direct : direct.withWiring(proxies);
+        Map<String, Integer> replicas = switch (mode) {
+            case RANDOM -> Map.of();
+            case STEPS -> Map.of(Databases.CONSOLE, 0);
+            case REPLICAS -> ReplicaKills.REPLICAS;
+        };
         StandbyFaults standbyFaults =
                 standbys == StandbyMode.NONE ? null : new StandbyFaults(stack, standbys, stack.databases());
-        var chaos = new Chaos(stack, Map.of(), standbyFaults, Terminal.OUT);
+        var chaos = new Chaos(stack, replicas, standbyFaults, Terminal.OUT);
         // After an interruption, no process may stay paused, or connected to proxies that no longer exist.
         Thread interruption = onInterruption(chaos, direct::down);
         try (proxies) {
@@ -267,7 +285,7 @@ public final class ChaosCommand extends PaysagaCommand {
                 stack.useDemoDeadlines();
             }
             Terminal.OUT.println(pooler ? "Starting behind PgBouncer ..." : "Starting ...");
-            stack.up(mode == Mode.STEPS ? Map.of(Databases.CONSOLE, 0) : Map.of());
+            stack.up(replicas);
             if (minutes >= LONG_RUN_MINUTES) {
                 Terminal.OUT.println("Archiving classes for faster starts ...");
                 stack.archiveClasses();
@@ -303,7 +321,11 @@ public final class ChaosCommand extends PaysagaCommand {
     }
 
     private ChaosResult run(Chaos chaos, NetworkFaults network, @Nullable Set<Fault> named) {
-        ChaosResult result = mode == Mode.STEPS ? chaos.steps(network) : runRandom(chaos, network, named);
+        ChaosResult result = switch (mode) {
+            case RANDOM -> runRandom(chaos, network, named);
+            case STEPS -> chaos.steps(network);
+            case REPLICAS -> chaos.replicas(seed());
+        };
         String time = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")
                 .withZone(ZoneId.systemDefault())
                 .format(Instant.now());
@@ -317,11 +339,15 @@ public final class ChaosCommand extends PaysagaCommand {
         return chaos.run(
                 named,
                 network,
-                seed == null ? ThreadLocalRandom.current().nextLong(1_000_000) : seed,
+                seed(),
                 Duration.ofMillis((long) (minutes * 60_000)),
                 rate,
                 Duration.ofMillis((long) (every * 1_000)),
                 providerFaults);
+    }
+
+    private long seed() {
+        return seed == null ? ThreadLocalRandom.current().nextLong(1_000_000) : seed;
     }
 
     private static void append(Path file, String text) {

@@ -1,12 +1,15 @@
 package dev.paysaga.stack.chaos;
 
+import dev.paysaga.stack.chaos.clients.Concurrently;
 import dev.paysaga.stack.chaos.clients.ShopClient;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -16,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class RecoveryProbe {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final int CONCURRENT_PROBES = 10;
 
     /** The {@code status} member of the problem for an order that a failover has lost. */
     private static final String LOST = "404";
@@ -45,6 +49,13 @@ final class RecoveryProbe {
     /** @param measured a result of {@link #measure} */
     static boolean paid(Duration measured) {
         return !measured.equals(TIMEOUT);
+    }
+
+    /** The slowest of concurrent probes. A single one could miss the partitions of a killed replica. */
+    Duration measureAcrossPartitions() {
+        var times = new ConcurrentSkipListSet<Duration>();
+        Concurrently.run(Collections.<Runnable>nCopies(CONCURRENT_PROBES, () -> times.add(measure())));
+        return times.last();
     }
 
     /** Places orders until one is paid; returns the time limit if none is. */

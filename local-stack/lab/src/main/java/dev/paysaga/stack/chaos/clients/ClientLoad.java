@@ -2,16 +2,19 @@ package dev.paysaga.stack.chaos.clients;
 
 import dev.paysaga.stack.chaos.clients.Promise.Terms;
 import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.processes.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,7 @@ public final class ClientLoad {
     private static final int CONCURRENT_CLIENTS = 600;
 
     private static final int PERMIT_TIMEOUT_SECONDS = 240;
+    private static final int SERVED_WITHIN_SECONDS = 180;
 
     /** The number of a refund that exceeds the amount of its order. */
     public static final String TOO_MUCH = "too-much";
@@ -128,6 +132,25 @@ public final class ClientLoad {
                 threads.execute(() -> outcomes.run("client " + client, () -> serve(client)));
             }
         }
+    }
+
+    /** Starts clients while the action runs, and returns when all have finished. */
+    public void runDuring(int perSecond, Runnable action) {
+        var over = new AtomicBoolean();
+        CompletableFuture<Void> load =
+                CompletableFuture.runAsync(() -> run(perSecond, number -> !over.get()), Thread::startVirtualThread);
+        try {
+            action.run();
+        } finally {
+            over.set(true);
+            load.join();
+        }
+    }
+
+    /** Waits until so many further clients have finished. */
+    public void awaitFurther(long clients) {
+        long wanted = outcomes.finished() + clients;
+        Await.until("clients are served", SERVED_WITHIN_SECONDS, () -> outcomes.finished() >= wanted);
     }
 
     /**

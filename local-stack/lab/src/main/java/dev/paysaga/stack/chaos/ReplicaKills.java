@@ -1,0 +1,93 @@
+package dev.paysaga.stack.chaos;
+
+import dev.paysaga.stack.chaos.clients.ClientLoad;
+import dev.paysaga.stack.chaos.faults.Fault;
+import dev.paysaga.stack.chaos.faults.ProcessSupervisor;
+import dev.paysaga.stack.chaos.faults.ScheduledFault;
+import dev.paysaga.stack.chaos.verdict.Evidence;
+import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.Layout;
+import dev.paysaga.stack.processes.PaymentSystem;
+import dev.paysaga.stack.processes.StackFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Map;
+
+/** Kills the replica that relays each service's outbox, so that the other one must take over both the relay and the partitions. */
+final class ReplicaKills {
+
+    static final Map<String, Integer> REPLICAS =
+            Map.of("order", 2, "inventory", 2, "account", 2, "notification", 2, Databases.CONSOLE, 0);
+
+    private static final int RATE = 5;
+
+    static final String SETTING = "One of two replicas of each service killed in turn, " + RATE + " clients/s";
+
+    private static final int WARM_UP_CLIENTS = 60 * RATE;
+    private static final int CLIENTS_BETWEEN_KILLS = 15 * RATE;
+
+    private final PaymentSystem system;
+    private final ScheduleRunner runner;
+    private final PrintStream out;
+    private Instant warmSince = Instant.MIN;
+
+    ReplicaKills(PaymentSystem system, ScheduleRunner runner, PrintStream out) {
+        this.system = system;
+        this.runner = runner;
+        this.out = out;
+    }
+
+    Instant warmSince() {
+        return warmSince;
+    }
+
+    /** The killed replicas stay down until the load ends, so that each recovery is a takeover, and not a restart. */
+    Evidence.Faults run(ClientLoad clients, ProcessSupervisor supervisor, RecoveryProbe recovery) {
+        out.println(SETTING + ". Warming up for a minute ...");
+        var killed = new ArrayList<String>();
+        clients.runDuring(RATE, () -> {
+            clients.awaitFurther(WARM_UP_CLIENTS);
+            warmSince = Instant.now();
+            for (String service : Databases.SERVICES) {
+                clients.awaitFurther(CLIENTS_BETWEEN_KILLS);
+                String victim = relays(service) ? service : service + "#2";
+                supervisor.holdDown(victim);
+                killed.add(victim);
+                kill(victim, recovery);
+            }
+            clients.awaitFurther(CLIENTS_BETWEEN_KILLS);
+        });
+        out.println("Starting the killed replicas ...");
+        killed.forEach(supervisor::release);
+        killed.forEach(system::start);
+        return runner.evidence(killed.size());
+    }
+
+    private boolean relays(String replica) {
+        var metrics = URI.create(
+                "http://127.0.0.1:" + system.ports().management(replica).number()
+                        + "/actuator/prometheus?includedNames=paysaga_relay_leader");
+        try (InputStream response = metrics.toURL().openStream()) {
+            return new String(response.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .anyMatch(line -> line.matches("paysaga_relay_leader.* 1\\.0"));
+        } catch (IOException e) {
+            throw new StackFailure(replica + " does not respond. See " + Layout.command("logs " + replica), e);
+        }
+    }
+
+    private void kill(String victim, RecoveryProbe recovery) {
+        Instant now = Instant.now();
+        if (!system.kill(victim)) {
+            throw new StackFailure(victim + " had ended by itself. See " + Layout.command("logs " + victim));
+        }
+        var fault = new ScheduledFault(Duration.between(warmSince, now), Fault.KILL, victim, Duration.ZERO);
+        runner.awaitRecovery(fault, now, recovery::measureAcrossPartitions);
+    }
+}
