@@ -174,7 +174,7 @@ public final class WorkOrdersCommand extends PaysagaCommand {
             if (response.status() == 202) {
                 printApproval("The decision", found.service(), response);
             }
-            RefundAdvice.print(found, response.body(), out);
+            RefundAdvice.print(response.body(), out);
             return 0;
         }
 
@@ -219,7 +219,7 @@ public final class WorkOrdersCommand extends PaysagaCommand {
             JsonNode after = OperatorClient.accepted(
                     found.client().post(found.path() + (approves ? "/approval" : "/rejection"), body));
             out.println(approves ? "Approved and executed." : "Rejected.");
-            RefundAdvice.print(found, after, out);
+            RefundAdvice.print(after, out);
             return 0;
         }
 

@@ -141,8 +141,8 @@ final class WorkOrdersCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             REFUND_UNCLEAR | RETRY     | R-1 | --amount 10.00 | "amount":1000   | Retry of       R-1
             REFUND_UNCLEAR | RETURN    |     | ''             | "amount":null   | This sent no money
-            REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | Now pay the payer 70.00 EUR
-            REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | Now pay the payer 30.00 EUR
+            REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | Only if you are carol, send 70.00 EUR
+            REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | Only if you are carol, send 30.00 EUR
             REFUND_OWED    | WRITE_OFF | R-1 | ''             | "amount":null   | only what is owed for refund R-1
             """)
     void a_decision_about_failed_refunds_can_name_one_and_prints_the_next_step(
@@ -163,7 +163,7 @@ final class WorkOrdersCommandTest {
     }
 
     @Test
-    void an_approved_payment_for_one_refund_never_shows_the_total() {
+    void an_approved_payment_for_one_refund_names_its_sender_and_never_shows_the_total() {
         String proposal = """
                 , "proposal": {"id": "%s", "status": "PENDING", "decision": {"action": "PAY_OUT", "refundNo": "R-1"}}""".formatted(PROPOSAL);
         responses.put(PATH, aboutRefunds("REFUND_OWED", proposal));
@@ -172,7 +172,7 @@ final class WorkOrdersCommandTest {
         assertThat(run("work-orders approve " + ID, "y")).isZero();
 
         assertThat(printed())
-                .contains("only what is owed for refund R-1", "Now pay the payer 30.00 EUR")
+                .contains("only what is owed for refund R-1", "Only if you are carol, send 30.00 EUR")
                 .doesNotContain("70.00");
     }
 
@@ -183,7 +183,18 @@ final class WorkOrdersCommandTest {
 
         assertThat(run("work-orders resolve " + ID + " --action PAY_OUT", "")).isZero();
 
-        assertThat(printed()).contains("decided before").doesNotContain("Now pay");
+        assertThat(printed()).contains("Only if you are carol", "unless you already have");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REFUND_SUSPENDED, the payer", "CAPTURE_SUSPENDED, the merchant"})
+    void a_payment_out_of_suspense_names_its_sender(String kind, String receiver) {
+        responses.put(PATH, aboutRefunds(kind, ""));
+        afterPost = aboutRefunds(kind, ", \"action\": \"PAY_OUT\"");
+
+        assertThat(run("work-orders resolve " + ID + " --action PAY_OUT", "")).isZero();
+
+        assertThat(printed()).contains("Only if you are carol, send 70.00 EUR to " + receiver);
     }
 
     @Test
@@ -201,7 +212,11 @@ final class WorkOrdersCommandTest {
         boolean decidedForOne = more.contains("refundNo") && !more.contains("proposal");
         return """
                 {"id": "%s", "kind": "%s", "aggregateId": "o", "detail": "70.00 EUR is still owed",
-                 "subject": {"currency": "EUR", "amount": %d}%s}""".formatted(ID, kind, decidedForOne ? 3000 : 7000, more);
+                 "subject": {"currency": "EUR", "amount": %d}%s}""".formatted(
+                        ID,
+                        kind,
+                        decidedForOne ? 3000 : 7000,
+                        more.startsWith(", \"action") ? more + ", \"actor\": \"carol\"" : more);
     }
 
     @Test

@@ -3,8 +3,7 @@ package dev.paysaga.console.client;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.events.WorkOrderKind;
-import java.util.EnumSet;
-import java.util.Set;
+import dev.paysaga.events.internal.ManualPayment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +18,6 @@ public record WorkOrderText(
         String what, String advice, @Nullable String recommended, boolean needsDetail) {
 
     private static final String ACCEPT = "WRITE_OFF";
-
-    /** Kinds whose money staff can choose to send themselves. */
-    private static final Set<WorkOrderKind> OWING =
-            EnumSet.of(WorkOrderKind.REFUND_OWED, WorkOrderKind.REFUND_SUSPENDED, WorkOrderKind.CAPTURE_SUSPENDED);
 
     private WorkOrderText(String what, String advice, @Nullable String recommended) {
         this(what, advice, recommended, false);
@@ -41,7 +36,7 @@ public record WorkOrderText(
         if (item.isNarrowed()) {
             return closedPart(item, number, "One failed refund", null);
         }
-        if (!item.isOpen() && OWING.contains(kind)) {
+        if (!item.isOpen() && ManualPayment.settles(kind)) {
             return closedDebt(kind, item, order, amount);
         }
         if (kind == WorkOrderKind.REFUND_SUSPENDED && item.isCanceledRefund()) {
@@ -244,7 +239,7 @@ public record WorkOrderText(
         }
         String outcome = paid == null
                 ? "Send nothing until this work order's page shows the amount."
-                : sendNow(item, paid, "the payer");
+                : ManualPayment.advice(WorkOrderKind.REFUND_OWED, String.valueOf(item.actor()), paid);
         return new WorkOrderText(about + " is to be paid in another way. " + outcome, "", null);
     }
 
@@ -295,15 +290,10 @@ public record WorkOrderText(
                 : (toMerchant ? "A payment of " : "A refund of ") + amount + " for " + order + " did not reach "
                         + receiver + ". ";
         String outcome = "PAY_OUT".equals(item.action())
-                ? sendNow(item, amount, receiver)
+                ? ManualPayment.advice(kind, String.valueOf(item.actor()), amount)
                         + (item.isCanceledRefund() ? " Send nothing if a colleague has already repaid it." : "")
                 : "This work order was replaced or closed in another way, so send no money for it.";
         return new WorkOrderText(past + outcome, "", null);
-    }
-
-    private static String sendNow(WorkOrderItem item, String amount, String receiver) {
-        return "Paysaga has sent no money. Only if you are " + item.actor() + ", send " + amount + " to " + receiver
-                + " now, unless you already have.";
     }
 
     private static String payElsewhere(String amount) {

@@ -32,7 +32,7 @@ public record RefundStory(RefundDebts debts, String currency) {
                 ? "Staff have canceled a refund at the provider, perhaps as a duplicate. Check whether " + owed
                         + " is still due. If it is not, choose WRITE_OFF. Only if it is, refund it again or choose PAY_OUT."
                 : "A refund failed, so " + owed + " is still owed to the payer. Refund it again, or choose PAY_OUT"
-                        + " and, once that is accepted, pay it in another way. WRITE_OFF records that it is no longer owed.";
+                        + ". Once that is accepted, only the person who chose it pays, outside Paysaga. WRITE_OFF records that it is no longer owed.";
         return advice + " A decision with a refundNo covers only that refund. " + refunds();
     }
 
