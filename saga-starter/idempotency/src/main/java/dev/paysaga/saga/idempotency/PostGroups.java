@@ -26,7 +26,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /** Commits the keys, responses and effects of concurrent requests to a {@link GroupedPost} together. See ADR 0011. */
 final class PostGroups<C> {
 
-    /** Each member takes an entry of PostgreSQL's shared lock table. */
+    /** Each member takes an entry of PostgreSQL's shared lock table, and its route may take another. */
     private static final int MAX_GROUP = 200;
 
     /** By default, {@code saga.web.concurrent-requests} is the tighter limit. */

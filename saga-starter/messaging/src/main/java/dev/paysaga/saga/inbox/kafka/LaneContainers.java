@@ -195,6 +195,7 @@ record LaneContainers(
     private static ConsumerFactory<byte[], byte[]> consumers(
             String group, int maxPollRecords, Map<String, Object> consumerSettings, MeterRegistry meters) {
         Map<String, Object> settings = PlacedContainers.settings(consumerSettings);
+        ShortSession.addUsualTimeout(settings);
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, group);
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);

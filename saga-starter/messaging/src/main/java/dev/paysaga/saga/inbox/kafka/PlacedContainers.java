@@ -24,7 +24,6 @@ final class PlacedContainers {
     static Map<String, Object> settings(Map<String, Object> ofApplication) {
         Map<String, Object> settings = MergedRecords.strict(ofApplication);
         settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
-        ShortSession.addUsualTimeout(settings);
         return settings;
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.BatchMessageListener;
@@ -68,11 +69,12 @@ public final class RecordingConsumers {
                 throw e;
             }
         });
+        Map<String, Object> all = PlacedContainers.settings(settings);
+        // The application's own heartbeat may rely on Kafka's longer default.
+        if (!all.containsKey(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG)) {
+            ShortSession.addUsualTimeout(all);
+        }
         return PlacedContainers.of(
-                new DefaultKafkaConsumerFactory<>(PlacedContainers.settings(settings)),
-                properties,
-                progress,
-                backOff,
-                failure -> false);
+                new DefaultKafkaConsumerFactory<>(all), properties, progress, backOff, failure -> false);
     }
 }
