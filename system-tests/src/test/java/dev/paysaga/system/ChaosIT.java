@@ -52,6 +52,9 @@ class ChaosIT {
         assertClean(replicas);
         for (String service : Databases.SERVICES) {
             assertThat(replicas.output()).containsPattern(service + "(#2)? killed +recovered after");
+            assertThat(PAYSAGA.run("logs", service).output())
+                    .contains("Started")
+                    .doesNotContain("refuses the short session");
         }
     }
 

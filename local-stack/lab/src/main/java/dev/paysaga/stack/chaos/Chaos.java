@@ -197,11 +197,11 @@ public final class Chaos {
     }
 
     /** Kills one of the two replicas of each service in turn. A clean run's page leaves out the warm-up. */
-    ChaosResult replicas(long seed) {
-        var kills = new ReplicaKills(system, runner, out);
+    ChaosResult replicas(long seed, int rate) {
+        var kills = new ReplicaKills(rate, system, runner, out);
         ChaosResult result = check(
                 seed,
-                ReplicaKills.SETTING,
+                kills.setting(),
                 (number, random) -> ClientTask.draw(random),
                 null,
                 new LinkedHashMap<>(),

@@ -59,7 +59,7 @@ public final class ChaosCommand extends PaysagaCommand {
             return switch (option) {
                 case "--html", "--markdown" -> true;
                 case "--against" -> this != REPLICAS;
-                case "--seed" -> this != STEPS;
+                case "--seed", "--rate" -> this != STEPS;
                 default -> this == RANDOM;
             };
         }
@@ -70,7 +70,7 @@ public final class ChaosCommand extends PaysagaCommand {
             paramLabel = "steps|replicas",
             description = {
                 "steps: kill each service at each step of the saga, instead of injecting random faults. Takes only --against, --html and --markdown.",
-                "replicas: kill one of two replicas of each service in turn. Takes only --seed, --html and --markdown."
+                "replicas: kill one of two replicas of each service in turn. Takes only --rate, --seed, --html and --markdown."
             })
     private Mode mode = Mode.RANDOM;
 
@@ -89,8 +89,8 @@ public final class ChaosCommand extends PaysagaCommand {
             description = "Duration of load and faults (${DEFAULT-VALUE}); fractions are allowed.")
     private double minutes;
 
-    @Option(names = "--rate", defaultValue = "20", description = "Clients a second (${DEFAULT-VALUE}).")
-    private int rate;
+    @Option(names = "--rate", description = "Clients per second (20; for replicas, 5).")
+    private @Nullable Integer rate;
 
     @Option(names = "--seed", description = "The same seed gives the same faults and clients; random by default.")
     private @Nullable Long seed;
@@ -159,7 +159,7 @@ public final class ChaosCommand extends PaysagaCommand {
                         || !Files.isWritable(html.toAbsolutePath().resolveSibling(".")))) {
             throw usageError("--html must name a file in a folder that exists and is writable");
         }
-        if (minutes <= 0 || rate < 1 || every < 1) {
+        if (minutes <= 0 || rate() < 1 || every < 1) {
             throw usageError("--minutes and --rate must be positive, --every at least 1");
         }
         if (!(providerFaults >= 0 && providerFaults <= 1)) {
@@ -227,10 +227,10 @@ public final class ChaosCommand extends PaysagaCommand {
             return "chaos steps" + backend;
         }
         if (mode == Mode.REPLICAS) {
-            return "chaos replicas --seed " + usedSeed;
+            return "chaos replicas --rate " + rate() + " --seed " + usedSeed;
         }
         Set<Fault> named = namedFaults();
-        return "chaos --minutes " + plain(minutes) + " --rate " + rate + " --seed " + usedSeed + " --every "
+        return "chaos --minutes " + plain(minutes) + " --rate " + rate() + " --seed " + usedSeed + " --every "
                 + plain(every)
                 + " --provider-faults " + plain(providerFaults)
                 + (named == null ? "" : " --faults " + FaultNames.format(named))
@@ -324,7 +324,7 @@ public final class ChaosCommand extends PaysagaCommand {
         ChaosResult result = switch (mode) {
             case RANDOM -> runRandom(chaos, network, named);
             case STEPS -> chaos.steps(network);
-            case REPLICAS -> chaos.replicas(seed());
+            case REPLICAS -> chaos.replicas(seed(), rate());
         };
         String time = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")
                 .withZone(ZoneId.systemDefault())
@@ -341,9 +341,13 @@ public final class ChaosCommand extends PaysagaCommand {
                 network,
                 seed(),
                 Duration.ofMillis((long) (minutes * 60_000)),
-                rate,
+                rate(),
                 Duration.ofMillis((long) (every * 1_000)),
                 providerFaults);
+    }
+
+    private int rate() {
+        return Objects.requireNonNullElse(rate, mode == Mode.REPLICAS ? ReplicaKills.DEFAULT_RATE : 20);
     }
 
     private long seed() {

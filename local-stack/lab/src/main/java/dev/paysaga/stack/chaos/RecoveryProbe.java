@@ -5,11 +5,15 @@ import dev.paysaga.stack.chaos.clients.ShopClient;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.processes.Await;
+import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.StackFailure;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -27,10 +31,12 @@ final class RecoveryProbe {
     /** A canceling order is final for the probe: its compensation can wait behind others without an outage. */
     private static final Set<String> DECIDED = Set.of("PAID", "CANCELING", "CANCELED", LOST);
 
+    private final String merchantId;
     private final Merchant merchant;
     private final AtomicInteger probes = new AtomicInteger();
 
     RecoveryProbe(Services services, String merchantId) {
+        this.merchantId = merchantId;
         this.merchant = services.merchant(merchantId);
     }
 
@@ -51,11 +57,25 @@ final class RecoveryProbe {
         return !measured.equals(TIMEOUT);
     }
 
-    /** The slowest of concurrent probes. A single one could miss the partitions of a killed replica. */
-    Duration measureAcrossPartitions() {
-        var times = new ConcurrentSkipListSet<Duration>();
+    /** The time until several orders are paid and notified. A single one could miss the partitions of a killed replica. */
+    Duration measureTakeover(Databases databases) {
+        long begin = System.nanoTime();
+        var times = new ConcurrentLinkedQueue<Duration>();
         Concurrently.run(Collections.<Runnable>nCopies(CONCURRENT_PROBES, () -> times.add(measure())));
-        return times.last();
+        return times.stream().allMatch(RecoveryProbe::paid) && Await.holds(TIMEOUT, () -> allNotified(databases))
+                ? Duration.ofNanos(System.nanoTime() - begin)
+                : TIMEOUT;
+    }
+
+    private boolean allNotified(Databases databases) {
+        try {
+            return databases.number(
+                            "notification",
+                            "select count(*) from notifications where merchant_id = '" + merchantId + "'")
+                    >= probes.get();
+        } catch (SQLException e) {
+            throw new StackFailure("Cannot read the notifications: " + e.getMessage(), e);
+        }
     }
 
     /** Places orders until one is paid; returns the time limit if none is. */

@@ -5,6 +5,7 @@ import dev.paysaga.stack.chaos.faults.Fault;
 import dev.paysaga.stack.chaos.faults.ProcessSupervisor;
 import dev.paysaga.stack.chaos.faults.ScheduledFault;
 import dev.paysaga.stack.chaos.verdict.Evidence;
+import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.PaymentSystem;
@@ -25,22 +26,27 @@ final class ReplicaKills {
     static final Map<String, Integer> REPLICAS =
             Map.of("order", 2, "inventory", 2, "account", 2, "notification", 2, Databases.CONSOLE, 0);
 
-    private static final int RATE = 5;
+    static final int DEFAULT_RATE = 5;
 
-    static final String SETTING = "One of two replicas of each service killed in turn, " + RATE + " clients/s";
+    private static final long WARM_UP_SECONDS = 60;
+    private static final long SECONDS_BETWEEN_KILLS = 15;
+    private static final int START_SECONDS = 300;
 
-    private static final int WARM_UP_CLIENTS = 60 * RATE;
-    private static final int CLIENTS_BETWEEN_KILLS = 15 * RATE;
-
+    private final int rate;
     private final PaymentSystem system;
     private final ScheduleRunner runner;
     private final PrintStream out;
     private Instant warmSince = Instant.MIN;
 
-    ReplicaKills(PaymentSystem system, ScheduleRunner runner, PrintStream out) {
+    ReplicaKills(int rate, PaymentSystem system, ScheduleRunner runner, PrintStream out) {
+        this.rate = rate;
         this.system = system;
         this.runner = runner;
         this.out = out;
+    }
+
+    String setting() {
+        return "One of two replicas of each service killed in turn, " + rate + " clients/s";
     }
 
     Instant warmSince() {
@@ -49,23 +55,24 @@ final class ReplicaKills {
 
     /** The killed replicas stay down until the load ends, so that each recovery is a takeover, and not a restart. */
     Evidence.Faults run(ClientLoad clients, ProcessSupervisor supervisor, RecoveryProbe recovery) {
-        out.println(SETTING + ". Warming up for a minute ...");
+        out.println(setting() + ". Warming up for a minute ...");
         var killed = new ArrayList<String>();
-        clients.runDuring(RATE, () -> {
-            clients.awaitFurther(WARM_UP_CLIENTS);
+        clients.runDuring(rate, () -> {
+            clients.awaitFurther(WARM_UP_SECONDS * rate);
             warmSince = Instant.now();
             for (String service : Databases.SERVICES) {
-                clients.awaitFurther(CLIENTS_BETWEEN_KILLS);
+                clients.awaitFurther(SECONDS_BETWEEN_KILLS * rate);
                 String victim = relays(service) ? service : service + "#2";
                 supervisor.holdDown(victim);
                 killed.add(victim);
                 kill(victim, recovery);
             }
-            clients.awaitFurther(CLIENTS_BETWEEN_KILLS);
+            clients.awaitFurther(SECONDS_BETWEEN_KILLS * rate);
         });
         out.println("Starting the killed replicas ...");
         killed.forEach(supervisor::release);
-        killed.forEach(system::start);
+        Await.until(
+                "the replicas are ready", START_SECONDS, () -> killed.stream().allMatch(system::isReady));
         return runner.evidence(killed.size());
     }
 
@@ -88,6 +95,6 @@ final class ReplicaKills {
             throw new StackFailure(victim + " had ended by itself. See " + Layout.command("logs " + victim));
         }
         var fault = new ScheduledFault(Duration.between(warmSince, now), Fault.KILL, victim, Duration.ZERO);
-        runner.awaitRecovery(fault, now, recovery::measureAcrossPartitions);
+        runner.awaitRecovery(fault, now, () -> recovery.measureTakeover(system.databases()));
     }
 }

@@ -50,7 +50,7 @@ final class ChaosCommandTest {
     void steps_are_repeated_without_a_seed_and_refuse_the_options_of_random_faults() {
         assertThat(parse("Steps --against compose").arguments(0)).isEqualTo("chaos steps --against compose");
         assertThatThrownBy(parse("steps --rate 5")::call).hasMessage("--rate does not apply to chaos steps");
-        assertThat(parse("replicas").arguments(7)).isEqualTo("chaos replicas --seed 7");
+        assertThat(parse("replicas").arguments(7)).isEqualTo("chaos replicas --rate 5 --seed 7");
         assertThatThrownBy(parse("replicas --against compose")::call)
                 .hasMessage("--against does not apply to chaos replicas");
         assertThatThrownBy(parse("--html no-such-folder/run.html")::call).hasMessageContaining("a folder that exists");
