@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -29,12 +30,13 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Asks the broker for topic ids and offsets. That needs DESCRIBE, which READ and WRITE both imply. All methods throw {@link
+ * Asks the broker for topic ids and offsets. That needs DESCRIBE, which READ and WRITE both imply. All methods but {@link #ids} throw {@link
  * KafkaException} if the broker does not respond or refuses.
  */
 public final class TopicStates implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int IDS_TIMEOUT_MS = 2_000;
 
     private final AdminClients admins;
 
@@ -64,6 +66,26 @@ public final class TopicStates implements AutoCloseable {
                 name,
                 new TopicState(
                         topic.topicId().toString(), topic.partitions().size(), of(name, firsts), of(name, ends))));
+        return states;
+    }
+
+    /** The topics' ids, without offsets. Events wait for this, so it leaves out those that Kafka does not describe within two seconds. */
+    public Map<String, TopicState> ids(Collection<String> topics) {
+        var states = new HashMap<String, TopicState>();
+        var options = new DescribeTopicsOptions().timeoutMs(IDS_TIMEOUT_MS);
+        admins.shared().describeTopics(topics, options).topicNameValues().forEach((name, response) -> {
+            try {
+                TopicDescription topic = response.get();
+                states.put(
+                        name,
+                        new TopicState(
+                                topic.topicId().toString(), topic.partitions().size(), Map.of(), Map.of()));
+            } catch (InterruptedException e) {
+                throw new InterruptException(e);
+            } catch (ExecutionException e) {
+                // Left out.
+            }
+        });
         return states;
     }
 

@@ -114,6 +114,7 @@ record LaneContainers(
                 settings.setIdleEventInterval(COMPARISON_INTERVAL.toMillis());
                 settings.setIdleBeforeDataMultiplier(1);
                 var consumers = consumers(group(properties, lane), maxPoll, consumerSettings, meters);
+                consumers.setKeyDeserializer(listener.metadata);
                 var session = new ShortSession(consumers, takeover, consumerSettings);
                 containers.add(new LaneContainer(
                         lane,
@@ -192,7 +193,7 @@ record LaneContainers(
         return container;
     }
 
-    private static ConsumerFactory<byte[], byte[]> consumers(
+    private static DefaultKafkaConsumerFactory<byte[], byte[]> consumers(
             String group, int maxPollRecords, Map<String, Object> consumerSettings, MeterRegistry meters) {
         Map<String, Object> settings = PlacedContainers.settings(consumerSettings);
         ShortSession.addUsualTimeout(settings);

@@ -7,6 +7,7 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.repair.internal.GroupWatch;
+import dev.paysaga.wire.internal.MetadataUpdates;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,6 +35,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     private final LaneProgress progress;
     private final GroupWatch watch;
     private final Pacer pacer;
+    final MetadataUpdates metadata = new MetadataUpdates();
 
     /** By partition, since polls of other partitions may succeed on the same thread. */
     private final Map<TopicPartition, Failure> failures = new ConcurrentHashMap<>();
@@ -100,6 +102,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     }
 
     private void process(InboxProcessor inbox, List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
+        metadata.ifUnchecked(() -> lane.run(watch.positions()::inspectIfRecreated));
         List<Step> steps = progress.steps(poll);
         lane.run(() -> inbox.process(watch.withoutRepeats(poll), beforeWork, progress.position(steps)));
         progress.processed(steps);

@@ -118,6 +118,16 @@ public final class GroupPositions {
         return changed ? inspect() : before;
     }
 
+    /** Opens a gap at once if a topic has a new id, so that the database refuses the polls from it. */
+    public void inspectIfRecreated() {
+        Map<String, TopicState> present = states.ids(topics);
+        if (known.entrySet().stream()
+                .anyMatch(at -> present.get(at.getKey().topic()) instanceof TopicState topic
+                        && topic.differsFrom(at.getValue().topicId()))) {
+            inspect();
+        }
+    }
+
     /** Kafka has refused a fetch at this offset; {@link Long#MAX_VALUE} if it has found that the log diverges. */
     public void refused(TopicPartition partition, long generation, long offset) {
         refusals.put(partition, new Refusal(generation, offset));

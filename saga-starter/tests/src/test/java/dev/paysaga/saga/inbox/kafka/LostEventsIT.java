@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.Lifecycle;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Kafka forgets records, topics or offsets between a service that publishes bumps and one that counts them. */
@@ -205,6 +206,27 @@ final class LostEventsIT extends PublisherAndConsumer {
             assertThat(leader.context.getBean(OutboxRelay.class).state()).isEqualTo(RelayState.LEADER);
             assertThat(other.count("lane_gaps")).isOne();
             assertThat(workOrders(other)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_running_consumer_does_not_continue_at_its_old_offset_in_a_recreated_topic() throws Exception {
+        try (var consumer = consumer(Map.of())) {
+            consumer.publish(new Bumped(counter(1), 1, "read"));
+            awaitNotes(consumer, "read");
+            consumer.context.getBean("sagaGapCheck", Lifecycle.class).stop();
+            var forward = consumer.consumers.lanes().getFirst().container();
+            forward.pause();
+            await("the pause", forward::isContainerPaused);
+            damage.recreate(BUMPS, 2);
+            consumer.publish(new Bumped(counter(1), 1, "before the old offset"), new Bumped(counter(1), 1, "at it"));
+
+            forward.resume();
+
+            await(
+                    "a reaction",
+                    () -> consumer.count("lane_gaps") == 1 || consumer.notes(1).size() > 1);
+            assertThat(consumer.notes(1)).containsExactly("read");
         }
     }
 
