@@ -271,7 +271,8 @@ public final class Chaos {
         String setting = "%s %s in turn, %d clients/s".formatted(String.join(", ", victims), fault, rate);
         out.println(setting);
         long seed = ThreadLocalRandom.current().nextLong(1_000_000);
-        ClientLoad.TaskChoice tasks = (number, random) -> ClientTask.draw(random);
+        ClientLoad.TaskChoice tasks =
+                (number, random) -> ClientTask.draw(random).forAnyInstallation();
         return check(seed, setting, tasks, cards, new LinkedHashMap<>(), (clients, supervisor, recovery) -> {
             clients.runDuring(rate, () -> {
                 clients.awaitFurther(5L * rate);

@@ -65,4 +65,13 @@ public enum ClientTask {
         }
         throw new AssertionError("the shares add up");
     }
+
+    /** Earlier releases take cancellations and refunds only over HTTP, and so does a cluster by default. */
+    public ClientTask forAnyInstallation() {
+        return switch (this) {
+            case CANCEL_BY_KAFKA -> CANCEL;
+            case REFUND_BY_KAFKA -> REFUND_WHOLE;
+            default -> this;
+        };
+    }
 }
