@@ -30,6 +30,7 @@ final class TakeoverIT {
             var properties = new HashMap<String, Object>(TestServers.properties("tally"));
             properties.put("spring.kafka.bootstrap-servers", broker.bootstrapServers());
             properties.put("spring.kafka.consumer.properties." + setting, value);
+            properties.put("spring.application.name", "takeover");
             properties.put("saga.takeover.quick", true);
             properties.put("saga.partitions", 1);
             properties.put("saga.relay.enabled", false);
