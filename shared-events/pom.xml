@@ -55,6 +55,8 @@
                                 <import>${project.basedir}/src/main/avro/PendingRefund.avsc</import>
                                 <import>${project.basedir}/src/main/avro/RestockLine.avsc</import>
                                 <import>${project.basedir}/src/main/avro/WorkOrderSubject.avsc</import>
+                                <import>${project.basedir}/src/main/avro/LineShares.avsc</import>
+                                <import>${project.basedir}/src/main/avro/ReferenceMark.avsc</import>
                             </imports>
                         </configuration>
                     </execution>

@@ -36,5 +36,5 @@ saga:
       "[/v1/statement-sources/*/imports]": 64MB
     # A callback is authenticated by its provider's signature.
     open-paths: ["/v3/api-docs/**", "/v1/provider-callbacks/*"]
-  idempotency.excluded-paths: ["/v1/provider-callbacks/*", "/v1/provider-accounts/**", "/v1/statement-sources/**", "/v1/statement-lines/**", /v1/payer-searches, /v1/payer-erasures]
+  idempotency.excluded-paths: ["/v1/provider-callbacks/*", "/v1/provider-accounts/**", "/v1/statement-sources/**", "/v1/statement-lines/**", /v1/invoice-searches, /v1/payer-searches, /v1/payer-erasures]
   produces: [account.events, account.compensations, ops.events]

@@ -37,7 +37,7 @@
 @elseif(action == OrderAction.CAPTURE)
 <p>Charges <strong>${order.format(order.charged())}</strong> to ${order.payer()} and credits ${order.payee()}. After that, the order can only be refunded.</p>
 @else
-@if(action == OrderAction.REFUND && order.balance().paidElsewhere() > 0)<div class="note warn" id="paid-elsewhere"><p>Staff have already paid ${order.format(order.balance().paidElsewhere())} to the payer in another way, for a refund that failed. Do not refund that amount again.</p></div>@endif
+@if(action == OrderAction.REFUND && order.balance().paidElsewhere() > 0)<div class="note warn" id="paid-elsewhere"><p>Staff have already paid ${order.format(order.balance().paidElsewhere())} to the payer as a manual refund, for a refund that failed. Do not refund that amount again.</p></div>@endif
 @if(page.debitWarning() != null)<div class="note warn" id="debit-warning"><p>${page.debitWarning()}</p></div>@endif
 !{var retries = page.retries();}
 @if(retries.obstacle() != null)<div class="note warn" id="no-retry"><p>${retries.obstacle().text()}</p></div>@endif

@@ -28,7 +28,7 @@
 <h2 id="days">Last 30 days</h2>
 @if(!page.figures().complete())
 <p class="empty">The figures are being added up. Reload this page in a minute.</p>
-@elseif(page.figures().days().isEmpty())
+@elseif(page.figures().byCurrency().isEmpty())
 <p class="empty">No payments in the last 30 days.</p>
 @else
 <p class="lead">All merchants. Days are in the time zone ${page.zone()}. Fees count on the day their statement is imported.</p>

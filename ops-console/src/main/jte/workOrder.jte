@@ -27,6 +27,7 @@
 @if(order.isOpen() && !order.awaitsApproval() || order.isOpen() && order.isRequest())
 <div class="note plain" id="advice"><p><strong>What to do.</strong> ${text.advice()}</p></div>
 @endif
+@template.part.received(frame = frame, invoices = page.shares().received())
 <dl class="facts">
 @if(page.number() != null)<div><dt>Order</dt><dd>@if(order.kind().equals("PAYMENT_LOST"))${page.number()}@else<a href="${frame.root()}/orders/${String.valueOf(order.about())}">${page.number()}</a>@endif</dd></div>@endif
 @if(asked != null)<div><dt>In question</dt><dd>${Text.capitalized(asked.name())}</dd></div>@endif
@@ -59,6 +60,19 @@
 @for(var other : page.line().candidates().otherMoney().stream().distinct().toList())
 <div class="note warn"><p>${other.actor()} has recorded that this line is other money than the account's open items: ${other.note()}</p></div>
 @endfor
+@if(order.isOpen() && !page.line().candidates().invoices().isEmpty())@template.finance.invoices(frame = frame, order = order, line = page.line())@endif
+@if(!order.isOpen() && !page.shares().account().isEmpty() && frame.mayAct() && frame.mayMoveMoney())
+<div class="choices">
+<form id="shares" class="card" method="post" action="${frame.root()}/work-orders/account/${order.id().toString()}/shares">
+<h2>Correct the shares</h2>
+<p>This moves no money: ${money} stays with ${page.shares().account()}.</p>
+@template.part.formFields(frame = frame)
+<input type="hidden" name="account" value="${page.shares().account()}">
+@template.finance.shareFields(form = page.shares().form())
+<p><button class="quiet">Save the shares</button></p>
+</form>
+</div>
+@endif
 @if(aboutLine && order.isOpen())@template.finance.candidates(frame = frame, order = order, line = page.line())@endif
 @if(order.isOpen() && !page.options().isEmpty())
 <h2>Resolve</h2>
@@ -88,7 +102,8 @@
 <p><label>Excess amount <input name="amount" required autocomplete="off" value="${form.amount()}"></label> <span class="more">Negative for a shortfall.</span></p>
 @endif
 @if(option.input() == Input.ACCOUNT)
-<p><label>Account <input name="account" placeholder="merchant/account" value="${form.account()}"></label> <span class="more">${aboutLine ? "Leave empty if the money is unrelated business, or already counted." : "Leave empty to record an external payment."}</span></p>
+<p><label>Account <input name="account" placeholder="merchant/account" value="${form.account()}"></label> <span class="more">${aboutLine ? "Leave empty if the money is unrelated business, or already counted." : "Leave empty for money outside the ledger."}</span></p>
+@if(page.shares().form() != null)@template.finance.shareFields(form = page.shares().form())@endif
 @endif
 <p><label>Note <input name="note" maxlength="1000" value="${form.note()}"></label></p>
 @if(option.input().confirmsAmount() && money != null)

@@ -6,7 +6,6 @@
 @param WorkOrderItem order
 @param SuspendedLine line
 !{String currency = String.valueOf(order.currency());}
-@if(!line.candidates().invoices().isEmpty())@template.finance.invoices(frame = frame, order = order, line = line)@endif
 @for(var debt : line.candidates().debts())
 <div class="note warn"><p>${Amounts.format(-debt.amount(), currency)} is still owed for order ${debt.orderName()}. If this line paid it, <a href="${frame.root()}/work-orders/account/${debt.workOrderId().toString()}">record that payment</a> and send nothing more. Then come back and match the two.</p></div>
 @endfor

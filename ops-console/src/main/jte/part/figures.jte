@@ -11,6 +11,9 @@
 <section class="card figures" id="figures-${currency}" aria-label="Figures in ${currency}">
 <dl class="facts">
 <div><dt>Revenue</dt><dd>${Amounts.format(total.revenue(), currency)}</dd></div>
+@for(var sum : figures.receivedByTransfer())
+@if(sum.currency().equals(currency))<div><dt>Received by transfer</dt><dd>${Amounts.format(sum.amount(), currency)}</dd></div>@endif
+@endfor
 <div><dt>Refunds</dt><dd>${Amounts.format(total.refunds(), currency)}</dd></div>
 @if(disputed)<div><dt>Chargebacks</dt><dd>${Amounts.format(total.chargebacks(), currency)}</dd></div>@endif
 <div><dt>Fees</dt><dd>${Amounts.format(total.fees(), currency)}</dd></div>

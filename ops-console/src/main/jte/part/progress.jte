@@ -11,15 +11,15 @@
 !{var item = page.statement().item();}
 !{var order = item == null ? null : item.order();}
 !{String currency = order == null ? "" : order.currency();}
-!{String state = order == null ? "" : item.isPaidAnotherWay() ? "Paid in another way" : Text.words(OrderState.name(order.state()));}
+!{String state = order == null ? "" : item.isPaidAnotherWay() ? "Paid outside Paysaga" : Text.words(OrderState.name(order.state()));}
 !{String reason = order == null || order.reason() == null ? null : page.summary() != null ? page.summary().detail() : Text.words(order.reason()) + ".";}
 <div class="notes">
 @if(standing == null)
 <div class="note warn"><p><strong>The state of this order is unknown without order-service.</strong> This page shows what the other services have recorded.</p></div>
 @elseif(item.isPaidAnotherWay())
 <div class="note settled good" id="standing">
-<p><strong>Paid in another way.</strong> Its payment page is closed, and ${order.reference()} takes no further payment.</p>
-<p>This record moves no money. If you import your bank's statements, assign the transfer's line to the merchant under <a href="${frame.root()}/finance/open">Open items</a>, unless you already have.</p>
+<p><strong>Paid outside Paysaga.</strong> Its payment page is closed, and ${order.reference()} takes no further payment.</p>
+<p>This mark moves no money. If you import your bank's statements, assign the transfer's line to the merchant under <a href="${frame.root()}/finance/open">Open items</a>, unless you already have.</p>
 </div>
 @elseif(order.anotherWay() && "ALREADY_PAID".equals(order.reason()))
 <div class="note settled bad" id="standing">
@@ -73,6 +73,7 @@
 @template.part.missing(missing = page.missing())
 </div>
 <div class="order">
+@if(order != null && order.reference() != null)@template.part.received(frame = frame, invoices = page.received())@endif
 <div class="summary card">
 <dl class="facts">
 @if(order != null)
@@ -84,7 +85,7 @@
 @if(balance.refunded() > 0)<div><dt>Refunded</dt><dd>${item.format(balance.refunded())}</dd></div>@endif
 @if(balance.pending() > 0)<div><dt>Refund pending</dt><dd>${item.format(balance.pending())}</dd></div>@endif
 @if(balance.chargedBack() > 0)<div><dt>Charged back</dt><dd>${item.format(balance.chargedBack())}</dd></div>@endif
-@if(balance.paidElsewhere() > 0)<div><dt>Repaid elsewhere</dt><dd>${item.format(balance.paidElsewhere())}</dd></div>@endif
+@if(balance.paidElsewhere() > 0)<div><dt>Manual refunds</dt><dd>${item.format(balance.paidElsewhere())}</dd></div>@endif
 !{long paidAgain = page.summary() == null ? 0 : page.summary().paidAgain();}
 !{long unsettled = balance.unsettled() + paidAgain;}
 @if(paidAgain > 0)<div><dt>Paid again by a later order</dt><dd>${item.format(paidAgain)}</dd></div>@endif
@@ -106,9 +107,10 @@
 <div><dt>Trace id</dt><dd>@if(trace.url() != null)<a id="trace" href="${trace.url()}" rel="noreferrer"><code>${trace.id()}</code></a>@else<code>${trace.id()}</code>@endif<button type="button" class="copy" data-copy="${trace.id()}" hidden>Copy<span class="hidden"> the trace id</span></button></dd></div>
 @endif
 </dl>
-@if(frame.mayAct() && frame.mayMoveMoney() && order != null && (!item.actions().isEmpty() || item.mayBePaidAnotherWay()))
+@if(frame.mayAct() && frame.mayMoveMoney() && order != null && (!item.actions().isEmpty() || item.mayBePaidAnotherWay() || item.isPaidAnotherWay()))
 <p class="buttons">
-@if(item.mayBePaidAnotherWay())<a id="paid-another-way" class="button quiet" href="${frame.root()}/orders/${page.id().toString()}/paid-another-way">Paid in another way…</a>@endif
+@if(item.mayBePaidAnotherWay())<a id="paid-another-way" class="button quiet" href="${frame.root()}/orders/${page.id().toString()}/paid-another-way">Mark as paid outside Paysaga…</a>@endif
+@if(item.isPaidAnotherWay())<a id="remove-mark" class="button quiet" href="${frame.root()}/orders/${page.id().toString()}/paid-another-way/removal">Remove the mark…</a>@endif
 @for(var action : item.actions())
 <a id="${action.path()}" class="button ${action == OrderAction.CAPTURE ? "" : "quiet"}" href="${frame.root()}/orders/${page.id().toString()}/${action.path()}">${Text.words(action.name())}${action == OrderAction.CANCEL ? " order" : ""}…</a>
 @endfor

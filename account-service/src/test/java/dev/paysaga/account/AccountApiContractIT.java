@@ -76,6 +76,8 @@ class AccountApiContractIT extends AccountTestBase {
                         ERASURE,
                         UNBLOCK,
                         WITHDRAWALS,
+                        // SharesIT sends bad input to this.
+                        "/v1/invoice-searches",
                         // SettlementIT sends bad input to this.
                         "/v1/matches",
                         // ProviderSetupIT sends bad input to this.
@@ -91,8 +93,9 @@ class AccountApiContractIT extends AccountTestBase {
                         "/v1/provider-accounts/{providerAccountId}/secrets",
                         "/v1/provider-accounts/{providerAccountId}/webhook-endpoint",
                         "/v1/provider-callbacks/{providerAccountId}",
-                        // LineDecisionsIT sends bad input to these.
+                        // LineDecisionsIT and SharesIT send bad input to these.
                         "/v1/statement-lines/{lineId}/other-money",
+                        "/v1/statement-lines/{lineId}/shares",
                         "/v1/statement-lines/{lineId}/suspension",
                         // StatementImportsIT sends bad input to these.
                         "/v1/statement-sources",

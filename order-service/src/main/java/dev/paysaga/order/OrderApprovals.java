@@ -104,7 +104,8 @@ public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
             throw Problem.of(HttpStatus.CONFLICT, "proposal-void", reason);
         }
         if (execute(change, order, Actor.operator(proposer)).orElseThrow() instanceof Outcome.Refused refused) {
-            throw Problem.of(HttpStatus.CONFLICT, "resolution-refused", refused.detail());
+            throw Problem.of(HttpStatus.CONFLICT, "resolution-refused", refused.detail())
+                    .with("refusal", refused.refusal().name());
         }
     }
 

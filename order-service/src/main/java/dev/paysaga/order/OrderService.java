@@ -8,6 +8,7 @@ import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderNumber;
 import dev.paysaga.order.domain.OrderStatus;
+import dev.paysaga.order.domain.OtherPayments;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Reactions;
 import dev.paysaga.order.domain.Reference;
@@ -171,6 +172,24 @@ public final class OrderService {
             Outcome outcome = Attempts.paidAnotherWay(
                     orders.find(terms.number()).orElseThrow(), orders, Cause.of("PaidAnotherWay", actor));
             writer.save(orders);
+            return outcome;
+        });
+    }
+
+    /** Removes that record's mark, so that the reference can be paid again. */
+    public Outcome removeMark(Terms terms, Actor actor) {
+        return inTransaction(() -> {
+            LockedOrders orders = store.lockWithReference(terms);
+            Outcome outcome =
+                    OtherPayments.removeMark(orders.find(terms.number()).orElseThrow(), orders.withReferenceOf(terms));
+            if (outcome instanceof Outcome.Accepted(Decision removed)) {
+                orders.recordAndPublish(
+                        EventIds.derive(removed.order().orderId(), SERVICE, "RemoveMark", 0),
+                        Cause.of("RemoveMark", actor),
+                        removed,
+                        null);
+                writer.save(orders);
+            }
             return outcome;
         });
     }

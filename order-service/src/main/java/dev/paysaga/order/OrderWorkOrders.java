@@ -124,7 +124,7 @@ final class OrderWorkOrders {
             openPaidTwice(
                     after,
                     "ANOTHER_WAY",
-                    "was paid in another way, but the payer had just paid order "
+                    "was paid outside Paysaga, but the payer had just paid order "
                             + after.attempt().waitsFor());
         } else if (terms.reference() != null && References.isChargedBack(before) && !References.isChargedBack(after)) {
             queries.list(terms.merchantId(), null, terms.reference(), null, 1).stream()

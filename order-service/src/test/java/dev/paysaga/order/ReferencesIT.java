@@ -1,6 +1,7 @@
 package dev.paysaga.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderClosed;
@@ -361,11 +362,55 @@ class ReferencesIT extends OrderTestBase {
         end(first);
         end(record);
         assertThat(order(record).get("reason").asString()).isEqualTo("PAID_ANOTHER_WAY");
-        assertThat(order(attempt("T-3")).get("detail").asString()).contains("paid in another way");
+        assertThat(order(attempt("T-3")).get("detail").asString()).contains("paid outside Paysaga");
         assertThat(paidAnotherWay(first)).isEqualTo(record);
         assertThat(cancellation(attempt("T-4")).getHeldReference()).isNull();
         assertThat(cancellation(record).getHeldReference()).isEqualTo("B-1");
         assertThat(openKinds()).isEmpty();
+    }
+
+    @Test
+    void removing_a_mark_frees_the_reference_and_a_repetition_spares_the_next_mark() throws Exception {
+        UUID first = payable("T-1");
+        assertThat(problem(removeMark(first))).isEqualTo("409 not-marked");
+        UUID record = paidAnotherWay(first);
+        assertThat(problem(removeMark(first))).isEqualTo("409 mark-pending");
+        replaced(first);
+        end(record);
+
+        assertThat(json(removeMark(first)).get("reason").asString()).isEqualTo("MARK_REMOVED");
+
+        end(record);
+        UUID second = payable("T-2");
+        assertThat(published(second)).containsExactly("OrderPlaced");
+        UUID next = paidAnotherWay(record);
+        replaced(second);
+        assertThat(removeMark(record).statusCode()).isEqualTo(202);
+        assertThat(order(next).get("reason").asString()).isEqualTo("PAID_ANOTHER_WAY");
+        assertThat(published(record))
+                .containsExactly("OrderQueued", "OrderCanceled", "OrderClosed", "OrderCanceled", "OrderBalanceChanged");
+    }
+
+    @Test
+    void a_recovery_removes_a_mark_again_and_notifies_the_shop() throws Exception {
+        UUID first = payable("T-1");
+        UUID record = paidAnotherWay(first);
+        replaced(first);
+        end(record);
+
+        recover(record, new OrderCanceled(record, merchant, "MARK_REMOVED"));
+
+        assertThat(published(record)).endsWith("OrderBalanceChanged");
+        assertThat(published(attempt("T-2"))).containsExactly("OrderPlaced");
+    }
+
+    private HttpResponse<String> removeMark(UUID id) throws Exception {
+        return send(
+                "DELETE",
+                "/v1/orders/" + id + "/paid-another-way",
+                null,
+                TestTokens.token(merchant, "orders:write"),
+                Map.of());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.paysaga.events;
 
 import dev.paysaga.wire.Operations;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
@@ -89,6 +90,13 @@ final class PaymentOperations implements Operations {
     @Override
     public Optional<SpecificRecord> command(Answer answer) {
         return Optional.of(answer.action().equals(POST_TO_SUSPENSE) ? posting(answer) : resolution(answer));
+    }
+
+    @Override
+    public Map<String, String> refusal(SpecificRecord outcome) {
+        return outcome instanceof WorkOrderOpened opened && opened.getRefusal() instanceof String code
+                ? Map.of("refusal", code, "refusalDetail", Objects.requireNonNullElse(opened.getRefusalDetail(), code))
+                : Map.of();
     }
 
     private static ResolveWorkOrder resolution(Answer answer) {

@@ -267,10 +267,19 @@ final class ReleasedDataIT {
                             services.orderId("invoice-108") + " alice The first transfer paid only 10.00 of it");
         }
 
-        /** Runs last, because it adds a line. The release counts a combined transfer in full toward each of its invoices. */
+        /** Runs last, because it adds a line. A combined transfer is split if it is the exact sum of its invoices. */
         @Order(Integer.MAX_VALUE)
         @Test
         void a_new_line_shows_what_the_recorded_lines_have_paid_of_each_invoice() throws Exception {
+            JdbcTemplate account = services.jdbc("account");
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> account.queryForList(
+                                    "select 1 from unshared_lines union select 1 from invoice_checks where due_at <= now()")
+                            .isEmpty());
+            assertThat(asOperator("account", "/v1/work-orders?kind=INVOICE_DIFFERENCE")
+                            .path("workOrders"))
+                    .isEmpty();
             String text = "INV-102 INV-103 INV-104 INV-105 INV-106 INV-109 INV-110 INV-111";
             importAtBank(bankStatement()
                     .replace(
@@ -287,8 +296,8 @@ final class ReleasedDataIT {
                             "INV-102 HELD 0",
                             "INV-103 TRANSFERRED 6000",
                             "INV-104 PAYABLE 2000",
-                            "INV-105 TRANSFERRED 10000",
-                            "INV-106 TRANSFERRED 10000",
+                            "INV-105 TRANSFERRED 6000",
+                            "INV-106 TRANSFERRED 4000",
                             "INV-109 TRANSFERRED 6000",
                             "INV-110 HELD 0",
                             "INV-111 PAID 2000");

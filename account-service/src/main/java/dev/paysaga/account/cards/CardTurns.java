@@ -149,6 +149,15 @@ final class CardTurns {
             String message = StorableText.of(String.valueOf(failure.getMessage()));
             metrics.countProviderCall("inquire", "failed");
             accounts.recordError(account, "inquire: " + message, failure.kind() == ProviderFailure.Kind.KEY_REJECTED);
+            if (properties.closedAccounts().contains(account)) {
+                return commits.commit(claim, "ProviderClosed", step -> {
+                    step.decide((payment, locked) -> CardCalls.beforeSnapshot(payment, locked, rules(step)));
+                    step.decide((payment, locked) -> CardCalls.review(payment, locked, rules(step)));
+                    step.decide((payment, locked) -> CardCalls.atClosedAccount(
+                            payment, locked, step.held().now()));
+                    return step.finish(retry());
+                });
+            }
             if (failure.kind() != ProviderFailure.Kind.NOT_UNDERSTOOD) {
                 commits.finish(retry());
                 return Optional.empty();

@@ -11,6 +11,7 @@ import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
 import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.shared.AccountProperties;
+import dev.paysaga.account.suspense.AssignedShares;
 import dev.paysaga.account.suspense.SuspendedLines;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AdjustmentDecision;
@@ -47,6 +48,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
     private final CardSettings cards;
     private final CommandApprovals approvals;
     private final SuspendedLines lines;
+    private final AssignedShares shares;
     private final DecisionInquiries inquiries;
     private final LostOrders lost;
 
@@ -58,6 +60,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
             CardSettings cards,
             CommandApprovals approvals,
             SuspendedLines lines,
+            AssignedShares shares,
             DecisionInquiries inquiries,
             LostOrders lost) {
         super(Reactions.HANDLERS, catalog, payments::roundTrip);
@@ -67,6 +70,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         this.cards = cards;
         this.approvals = approvals;
         this.lines = lines;
+        this.shares = shares;
         this.inquiries = inquiries;
         this.lost = lost;
     }
@@ -95,7 +99,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         if (adjustment != null) {
             AdjustmentDecision proposed = approvals.proposeIfNeeded(
                     event.body(), !adjustment.transfers().isEmpty(), locked);
-            return record(event, proposed == null ? adjustment : proposed, locked);
+            return record(event, proposed == null ? withShares(adjustment) : proposed, locked);
         }
         Decision decision = decide(event, payment, locked);
         // After the decision, which throws for an impossible command, and before it uses the operator's allowance.
@@ -130,6 +134,14 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
         return decision.events();
     }
 
+    /** Stores them at once, so that the batch's next line sees them. */
+    private AdjustmentDecision withShares(AdjustmentDecision decision) {
+        return decision.lineForMerchant() instanceof AccountWorkOrder line
+                ? decision.with(shares.assign(
+                        line, Objects.requireNonNull(decision.adjusted()).key()))
+                : decision;
+    }
+
     /** The actor of a command is its operator, not the service that published it. */
     private static Cause cause(ReceivedEvent event) {
         return switch (event.body()) {
@@ -155,10 +167,7 @@ final class AccountParticipant extends HandlerParticipant<LockedPayments> {
                         locked.adjustedBy(workOrder.id()),
                         locked.postings().adjustable(command.getAccount()));
                 return Adjustments.unlessPaidTwice(
-                        decided,
-                        workOrder,
-                        account -> lines.objection(
-                                workOrder.orderId(), account, command.getNote(), locked.linesAssignedTo(account)));
+                        decided, workOrder, account -> lines.objection(workOrder, account, command.getNote()));
             }
         }
         return null;

@@ -47,8 +47,10 @@ class CardStatement {
         return new StatementSection("providerAccounts", """
                 select provider_account_id, merchant_id, provider, case when active then 'ACTIVE' else 'DISABLED' end as status,
                        created_at, changes_at, last_callback_at, last_error, last_error_at, key_rejected,
-                       active and (refused_pages >= %d or live and not can_charge) as refusing
-                from provider_accounts
+                       active and (refused_pages >= %d or live and not can_charge) as refusing,
+                       key_rejected and exists (select from provider_calls k join card_payments c using (order_id)
+                                                where k.open and c.provider_account_id = a.provider_account_id) as calls_wait
+                from provider_accounts a
                 """.formatted(PageRefusals.TOO_MANY));
     }
 

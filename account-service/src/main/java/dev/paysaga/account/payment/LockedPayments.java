@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ public final class LockedPayments {
     private final List<Payment> due = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
     private final List<OrderCanceled> referenceHolds = new ArrayList<>();
-    private final List<AdjustmentDecision> adjustments = new ArrayList<>();
+
     private Set<UUID> inquired = Set.of();
 
     /**
@@ -136,16 +137,6 @@ public final class LockedPayments {
         return postings.adjustable(adjusted.get(workOrder));
     }
 
-    /** The work orders of the statement lines that this batch has assigned to an account. */
-    List<AccountWorkOrder> linesAssignedTo(String account) {
-        return adjustments.stream()
-                .filter(decision -> decision.adjusted() instanceof AdjustableAccount payee
-                        && payee.key().equals(account))
-                .flatMap(decision -> decision.workOrders().stream())
-                .filter(workOrder -> workOrder.kind() == AccountWorkOrder.Kind.LINE_SUSPENDED && !workOrder.isOpen())
-                .toList();
-    }
-
     public Postings postings() {
         return postings;
     }
@@ -173,9 +164,10 @@ public final class LockedPayments {
         due.add(payment);
     }
 
-    /** Stores the reference that a received event reports as paid in another way, if any. */
+    /** Stores the mark that a received event sets or removes, if any. */
     public void noteHeldReference(SpecificRecord received) {
-        if (received instanceof OrderCanceled canceled && canceled.getHeldReference() != null) {
+        if (received instanceof OrderCanceled canceled
+                && (canceled.getHeldReference() != null || canceled.getMark() != null)) {
             referenceHolds.add(canceled);
         }
     }
@@ -207,7 +199,7 @@ public final class LockedPayments {
 
     /** Applies the decision about a difference. */
     public void record(Cause cause, AdjustmentDecision decision) {
-        adjustments.add(decision);
+
         record(decision.transfers(), cause);
         record(decision.workOrders());
     }
@@ -233,10 +225,14 @@ public final class LockedPayments {
     }
 
     List<Payment> changedCards() {
+        return changed().filter(payment -> payment.card() != null).toList();
+    }
+
+    /** New and changed payments. */
+    Stream<Payment> changed() {
         return payments.values().stream()
-                .filter(payment -> payment.card() != null
-                        && payment.version() != loaded(payment.orderId()).version())
-                .toList();
+                .filter(payment ->
+                        payment.version() != loaded(payment.orderId()).version());
     }
 
     List<OrderCanceled> referenceHolds() {

@@ -135,7 +135,7 @@ public final class PaymentBatches {
         payments.insert(changed.newPayments(), trip);
         payments.update(changed.changedPayments(), trip);
         payments.saveRefunds(changed.changedRefunds(), trip);
-        payments.holdReferences(changed.referenceHolds(), trip);
+        ReferenceChanges.save(changed, trip);
         cards.save(changed, trip);
         cards.makeDue(changed.due(), trip);
         changed.postings().save(trip);

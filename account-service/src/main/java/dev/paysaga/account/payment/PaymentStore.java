@@ -8,7 +8,6 @@ import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.account.payment.domain.Terms;
-import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.saga.Coded;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
 
-/** The tables {@code payments}, {@code payment_refunds} and {@code held_references}. */
+/** The tables {@code payments} and {@code payment_refunds}. */
 @Component
 final class PaymentStore {
 
@@ -98,11 +97,6 @@ final class PaymentStore {
             .bigint("refunded_amount", change -> change.after().refundedAmount())
             .integer("version", change -> change.after().version())
             .text("reason", change -> change.after().reason());
-
-    private static final BatchStatement<OrderCanceled> HOLD = new BatchStatement<OrderCanceled>(
-                    "insert into held_references ({columns}) select * from unnest({arrays}) on conflict do nothing")
-            .text("merchant_id", OrderCanceled::getMerchantId)
-            .text("reference", OrderCanceled::getHeldReference);
 
     private final BatchStatement<Entry<RefundKey, PaymentRefund>> saveRefunds = new BatchStatement<
                     Entry<RefundKey, PaymentRefund>>("""
@@ -273,10 +267,6 @@ final class PaymentStore {
 
     void update(List<ChangedPayment> changes, RoundTrip trip) {
         UPDATE.updateAll(changes, "payments were changed by a concurrent transaction", trip);
-    }
-
-    void holdReferences(List<OrderCanceled> records, RoundTrip trip) {
-        HOLD.update(records, trip);
     }
 
     /** Their payments are locked, so their versions need no check. */

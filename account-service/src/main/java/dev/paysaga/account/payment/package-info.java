@@ -4,9 +4,11 @@
  * <p>Uses: ledger, provider, shared, suspense
  *
  * <p>Owns: card_defaults, card_payments, held_references, open_reviews, payment_events, payment_payers, payment_references, payment_refunds, payments,
- * provider_calls, provider_references
+ * provider_calls, provider_references, reference_marks
  *
- * <p>Reads: provider_accounts, transfers
+ * <p>Reads: line_shares, provider_accounts, transfers
+ *
+ * <p>Writes: invoice_checks
  */
 @NullMarked
 package dev.paysaga.account.payment;

@@ -12,11 +12,13 @@ import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.PublishedDecisions;
+import dev.paysaga.account.suspense.AssignedShares;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AdjustmentDecision;
 import dev.paysaga.account.suspense.domain.Adjustments;
 import dev.paysaga.account.suspense.domain.PublishedAdjustments;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.LineShares;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
 import dev.paysaga.events.PostToSuspense;
@@ -61,6 +63,7 @@ public final class AccountRecovery implements DecisionRecovery {
     private final RecoveryWorkOrders workOrders;
     private final Outbox outbox;
     private final ProviderAccountStore providers;
+    private final AssignedShares shares;
 
     AccountRecovery(
             PaymentBatches payments,
@@ -68,13 +71,15 @@ public final class AccountRecovery implements DecisionRecovery {
             UncoveredHolds uncovered,
             RecoveryWorkOrders workOrders,
             Outbox outbox,
-            ProviderAccountStore providers) {
+            ProviderAccountStore providers,
+            AssignedShares shares) {
         this.payments = payments;
         this.accounts = accounts;
         this.uncovered = uncovered;
         this.workOrders = workOrders;
         this.outbox = outbox;
         this.providers = providers;
+        this.shares = shares;
     }
 
     @Override
@@ -169,7 +174,7 @@ public final class AccountRecovery implements DecisionRecovery {
     }
 
     /** @return false if the event is about no difference */
-    private static boolean restoreAdjustment(Step step, LockedPayments locked) {
+    private boolean restoreAdjustment(Step step, LockedPayments locked) {
         if (PublishedAdjustments.isFromMatching(step.event().body())) {
             return true;
         }
@@ -182,11 +187,18 @@ public final class AccountRecovery implements DecisionRecovery {
             return true;
         }
         if (step.event().body() instanceof WorkOrderResolved resolved) {
+            if (resolved.getAccount() == null && resolved.getShares() instanceof LineShares corrected) {
+                shares.restore(resolved, corrected);
+                return true;
+            }
             ResolveWorkOrder resolution = decisions(step).resolution().orElseThrow();
             AdjustmentDecision repeated = repeat(resolution, locked);
             if (repeated != null) {
                 boolean complete = command != null || resolved.getAccount() != null;
                 locked.record(cause(step), PublishedAdjustments.resolution(resolution, complete, repeated));
+                if (!repeated.transfers().isEmpty() && resolved.getShares() instanceof LineShares assigned) {
+                    shares.restore(resolved, assigned);
+                }
                 return true;
             }
             if (resolution.getMerchantId().equals(Account.SYSTEM)) {
@@ -237,7 +249,12 @@ public final class AccountRecovery implements DecisionRecovery {
             case WorkOrderResolved resolved -> {
                 AccountWorkOrder workOrder = locked.workOrder(resolved.getWorkOrderId());
                 yield resolved.getActor() + " had resolved work order " + resolved.getWorkOrderId() + " with "
-                        + resolved.getAction() + payment(resolved) + "; resolve it the same way again"
+                        + resolved.getAction() + payment(resolved)
+                        + (resolved.getShares() instanceof LineShares lost
+                                        && !lost.getAmounts().isEmpty()
+                                ? ", with these shares in minor units: " + lost.getAmounts()
+                                : "")
+                        + "; resolve it the same way again"
                         + (workOrder == null ? "" : ". " + workOrder.detail());
             }
             default ->

@@ -1,5 +1,6 @@
 package dev.paysaga.account.reports;
 
+import dev.paysaga.account.invoices.ShareStore;
 import dev.paysaga.account.ledger.PeriodSums;
 import dev.paysaga.account.ledger.PeriodSums.DayFigures;
 import dev.paysaga.account.shared.Scopes;
@@ -19,13 +20,20 @@ class DailyFiguresApi {
     private static final int DAYS = 30;
 
     private final PeriodSums sums;
+    private final ShareStore shares;
 
-    DailyFiguresApi(PeriodSums sums) {
+    DailyFiguresApi(PeriodSums sums, ShareStore shares) {
+        this.shares = shares;
         this.sums = sums;
     }
 
     /** @param complete false, and no days, while stored data is being added up */
-    record DailyFigures(LocalDate firstDay, LocalDate lastDay, boolean complete, List<DayFigures> days) {}
+    record DailyFigures(
+            LocalDate firstDay,
+            LocalDate lastDay,
+            boolean complete,
+            List<DayFigures> days,
+            List<ShareStore.Received> receivedByTransfer) {}
 
     @GetMapping("/v1/ledger/daily-figures")
     @ApiOperation("Returns revenue, refunds, fees and declines of the last 30 days")
@@ -35,6 +43,11 @@ class DailyFiguresApi {
         LocalDate today = LocalDate.now(where);
         LocalDate first = today.minusDays(DAYS - 1);
         boolean complete = sums.isCurrent();
-        return new DailyFigures(first, today, complete, complete ? sums.read(first, DAYS, where) : List.of());
+        return new DailyFigures(
+                first,
+                today,
+                complete,
+                complete ? sums.read(first, DAYS, where) : List.of(),
+                shares.receivedSince(first.atStartOfDay(where).toOffsetDateTime()));
     }
 }

@@ -2,6 +2,8 @@ package dev.paysaga.account.reports;
 
 import static dev.paysaga.account.ledger.SqlConstants.KINDS_WITHOUT_MOVEMENT;
 
+import dev.paysaga.account.invoices.ShareStore;
+import dev.paysaga.account.invoices.domain.Shares;
 import dev.paysaga.account.ledger.AccountStore;
 import dev.paysaga.account.ledger.LedgerStore;
 import dev.paysaga.account.ledger.SqlConstants;
@@ -13,6 +15,7 @@ import dev.paysaga.account.reports.domain.Report;
 import dev.paysaga.account.reports.domain.ReportPeriod;
 import dev.paysaga.account.settlement.proof.BookingDates;
 import java.math.BigInteger;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -41,14 +44,12 @@ final class LedgerReports {
 
     private static final String OF_ACCOUNT = "(debit_account = :key or credit_account = :key)";
 
-    /** The reference and number of the order of an entry {@code t}. The assignment of a line has the reference that is its note. */
+    /** The reference and number of the order of an entry {@code t}. The assignment of a line has shares instead. */
     private static final String ORDER_NAMES = """
-            case when t.order_id is not null then (select reference from payment_references r where r.order_id = t.order_id)
-                 when t.work_order_id is not null then (
-                     select (select reference from payment_references
-                             where lookup = upper(regexp_replace(w.note collate "C", '[^A-Za-z0-9]', '', 'g')) collate "default" and reference = w.note limit 1)
-                     from work_orders w where w.id = t.work_order_id) end as reference,
-            (select order_no from payments p where p.order_id = t.order_id) as order_no""";
+            case when t.order_id is not null then (select reference from payment_references r where r.order_id = t.order_id) end as reference,
+            case when t.order_id is null and t.work_order_id is not null
+                 then array(select array[s.reference, s.amount::text] from %s where s.work_order_id = t.work_order_id) end as shares,
+            (select order_no from payments p where p.order_id = t.order_id) as order_no""".formatted(ShareStore.REPORTED);
 
     private static final String ENTRIES = """
             select t.*, %s, %s as refund,
@@ -259,7 +260,9 @@ final class LedgerReports {
                 row.getObject("line_id", UUID.class),
                 row.getObject("booking_date", LocalDate.class),
                 row.getObject("created_at", OffsetDateTime.class).toInstant(),
-                row.getString("reference"),
+                row.getArray("shares") instanceof Array shares
+                        ? Shares.label(ShareStore.amounts(shares), row.getLong("amount"), row.getString("currency"))
+                        : row.getString("reference"),
                 row.getString("order_no"));
     }
 }

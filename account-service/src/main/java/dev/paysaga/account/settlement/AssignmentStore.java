@@ -2,6 +2,7 @@ package dev.paysaga.account.settlement;
 
 import static dev.paysaga.account.ledger.SqlConstants.text;
 
+import dev.paysaga.account.invoices.ShareStore;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.domain.AssignedLine;
 import dev.paysaga.account.settlement.domain.Assignment;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,13 +66,20 @@ final class AssignmentStore implements SuspendedLines {
 
     private final JdbcClient jdbc;
     private final CandidateStore candidates;
-    private final InvoiceStore invoices;
+    private final NamedInvoices invoices;
+    private final ShareStore shares;
     private final InquiryStore inquiries;
 
-    AssignmentStore(JdbcClient jdbc, CandidateStore candidates, InvoiceStore invoices, InquiryStore inquiries) {
+    AssignmentStore(
+            JdbcClient jdbc,
+            CandidateStore candidates,
+            NamedInvoices invoices,
+            ShareStore shares,
+            InquiryStore inquiries) {
         this.jdbc = jdbc;
         this.candidates = candidates;
         this.invoices = invoices;
+        this.shares = shares;
         this.inquiries = inquiries;
     }
 
@@ -106,18 +115,28 @@ final class AssignmentStore implements SuspendedLines {
     }
 
     @Override
-    public Optional<String> objection(
-            UUID lineId, String account, @Nullable String note, List<AccountWorkOrder> unsaved) {
-        return of(lineId)
-                .flatMap(assignment -> assignment.objection(new Assignment.Facts(
-                        unconfirmed(assignment, account, note, unsaved),
-                        otherMoney(lineId).stream().map(OtherMoney::id).collect(Collectors.toSet()),
-                        inquiries.isProviderBehind(lineId, account))));
+    public Optional<String> objection(AccountWorkOrder workOrder, String account, @Nullable String note) {
+        UUID lineId = workOrder.orderId();
+        boolean hasShares = shares.find(lineId, workOrder.id())
+                .filter(stated -> stated.line().account().equals(account))
+                .isPresent();
+        return of(lineId).flatMap(assignment -> {
+            var found = new ArrayList<>(unconfirmed(assignment, account));
+            if (!hasShares && assignment.amount() > 0) {
+                invoices.in(assignment.line().withNote(note), assignment.amount(), account::equals)
+                        .forEach(invoice -> invoice.risk().ifPresent(found::add));
+            }
+            return assignment.objection(
+                    new Assignment.Facts(found, ruledOut(lineId), inquiries.isProviderBehind(lineId, account)));
+        });
+    }
+
+    Set<UUID> ruledOut(UUID lineId) {
+        return otherMoney(lineId).stream().map(OtherMoney::id).collect(Collectors.toSet());
     }
 
     /** In the order of a transfer's life, so that one that moves on between two queries is not missed. */
-    private List<Unconfirmed> unconfirmed(
-            Assignment assignment, String account, @Nullable String note, List<AccountWorkOrder> unsaved) {
+    private List<Unconfirmed> unconfirmed(Assignment assignment, String account) {
         var found = new ArrayList<Unconfirmed>();
         candidates.debts(assignment).stream()
                 .filter(debt -> debt.account().equals(account))
@@ -142,8 +161,6 @@ final class AssignmentStore implements SuspendedLines {
                         row.getLong(4),
                         row.getString(5)))
                 .list());
-        invoices.named(assignment.withNote(note), account::equals, unsaved)
-                .forEach(invoice -> invoice.risk().ifPresent(found::add));
         return found;
     }
 

@@ -41,7 +41,7 @@ class LineApi {
     private static final int MAX_CANDIDATES = 20;
 
     private final CandidateStore candidates;
-    private final InvoiceStore invoices;
+    private final NamedInvoices invoices;
     private final AssignmentStore assignments;
     private final LineMatching matching;
     private final LineStore lines;
@@ -49,7 +49,7 @@ class LineApi {
 
     LineApi(
             CandidateStore candidates,
-            InvoiceStore invoices,
+            NamedInvoices invoices,
             AssignmentStore assignments,
             LineMatching matching,
             LineStore lines,
@@ -104,8 +104,9 @@ class LineApi {
                         .filter(debt -> !others.contains(debt.workOrderId()) && chosen.test(debt.account()))
                         .limit(MAX_CANDIDATES)
                         .toList(),
-                invoices.named(line, chosen, List.of()).stream()
-                        .filter(invoice -> !others.contains(invoice.orderId()))
+                invoices.in(line.line(), line.amount(), chosen).stream()
+                        .filter(invoice -> line.amount() > 0 && !others.contains(invoice.orderId()))
+                        .sorted(Comparator.comparing(invoice -> invoice.amount() != line.amount()))
                         .limit(MAX_CANDIDATES)
                         .toList(),
                 ruledOut);

@@ -1,7 +1,6 @@
 package dev.paysaga.account.suspense;
 
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +12,8 @@ public interface SuspendedLines {
      * Why moving the line's money to or from the account could post it twice; empty if it cannot.
      *
      * @param note the operator's, which can name an invoice
-     * @param unsaved the work orders of the lines that the same batch has assigned to that account
      */
-    Optional<String> objection(UUID lineId, String account, @Nullable String note, List<AccountWorkOrder> unsaved);
+    Optional<String> objection(AccountWorkOrder line, String account, @Nullable String note);
 
     /** Records that an operator has paid the line out of suspense. */
     void resolve(UUID lineId);

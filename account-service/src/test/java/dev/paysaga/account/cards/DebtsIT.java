@@ -160,6 +160,27 @@ class DebtsIT extends CardTestBase {
     }
 
     @Test
+    void a_refund_at_a_former_account_is_reported_and_fails_once_that_is_declared_closed(
+            @Autowired CardProperties properties) {
+        UUID order = paidBy(TestMethod.IDEAL);
+        stripe.rollApiKey();
+        post(OPS, "/v1/provider-accounts/" + providerAccount + "/disable", "")
+                .expectStatus()
+                .isOk();
+        poll(refund(order, "R1", "EUR", 300));
+        eventually(() -> assertThat(json(get(OPS, "/v1/statement?sections=providerAccounts&orderId=" + order))
+                        .path("providerAccounts"))
+                .anyMatch(row -> row.path("merchantId").asString().equals(merchant)
+                        && row.path("callsWait").asBoolean()));
+
+        properties.closedAccounts().add(providerAccount);
+
+        awaitDebts(order, "REFUND_OWED T-1 300");
+        resolve(order, "PAY_OUT").expectStatus().isOk();
+        awaitBalance(700);
+    }
+
+    @Test
     void a_refund_in_the_dashboard_counts_before_a_decision_even_without_its_callback() {
         UUID order = owedWithoutCallbacks();
         stripe.refund(page(order), 100);

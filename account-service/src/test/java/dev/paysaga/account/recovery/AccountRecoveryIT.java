@@ -11,6 +11,7 @@ import dev.paysaga.account.suspense.domain.Adjustments;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.PostToSuspense;
+import dev.paysaga.events.ReferenceMark;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.saga.ImpossibleTransition;
 import dev.paysaga.saga.inbox.ReceivedEvent;
@@ -112,6 +113,23 @@ class AccountRecoveryIT extends AccountTestBase {
                         .query(String.class)
                         .list())
                 .containsExactly("INV-1");
+    }
+
+    @Test
+    void a_removed_mark_stays_removed() {
+        UUID record = newOrder();
+        restore(lose(() -> {
+            receive(new OrderCanceled(
+                    record, merchant, "PAID_ANOTHER_WAY", "INV-1", new ReferenceMark("INV-1", "EUR", 600L, false)));
+            receive(new OrderCanceled(
+                    record, merchant, "MARK_REMOVED", null, new ReferenceMark("INV-1", "EUR", 600L, true)));
+        }));
+
+        assertThat(jdbc.sql("select removed from reference_marks where order_id = ?")
+                        .param(record)
+                        .query(Boolean.class)
+                        .single())
+                .isTrue();
     }
 
     @Test

@@ -232,7 +232,9 @@ public final class Reactions {
                         changed.getReference(),
                         changed.getMetadata(),
                         changed.getPayerBalance(),
-                        Map.of("currency", changed.getCurrency())));
+                        changed.getReason() instanceof String reason
+                                ? Map.of("currency", changed.getCurrency(), "reason", reason)
+                                : Map.of("currency", changed.getCurrency())));
     }
 
     private static Map<String, Object> with(

@@ -107,7 +107,7 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
                         "open",
                         "atRisk");
             case OrderReviewed -> copy(notification, data, "reviewId", "reviewStatus", "reason", "atRisk");
-            case OrderBalanceChanged -> copy(notification, data, "currency");
+            case OrderBalanceChanged -> copy(notification, data, "currency", "reason");
         }
         copy(notification, data, "payerBalance", "metadata");
         data.put("sequence", sequence);

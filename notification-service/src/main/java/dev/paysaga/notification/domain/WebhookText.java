@@ -58,7 +58,7 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
             case ORDER_CLOSED ->
                 "Order " + number
                         + switch (value("reason")) {
-                            case "PAID_ANOTHER_WAY" -> " was paid in another way";
+                            case "PAID_ANOTHER_WAY" -> " was paid outside Paysaga";
                             case "REPLACED", "ALREADY_PAID" -> ": one attempt to pay was canceled";
                             default -> " was canceled";
                         };
@@ -69,7 +69,10 @@ public record WebhookText(WebhookType type, Map<String, @Nullable Object> data) 
             case ORDER_CAPTURE_FAILED -> "Capture %s for order %s failed".formatted(value("captureNo"), number);
             case PAYMENT_DISPUTED -> "Dispute for order %s (%s)".formatted(number, value("disputeStatus"));
             case PAYMENT_REVIEWED -> "Fraud review for order %s (%s)".formatted(number, value("reviewStatus"));
-            case ORDER_BALANCE_CHANGED -> "The payer's balance of order " + number + " has changed";
+            case ORDER_BALANCE_CHANGED ->
+                "MARK_REMOVED".equals(data.get("reason"))
+                        ? "Order " + number + " is no longer marked as paid outside Paysaga"
+                        : "The payer's balance of order " + number + " has changed";
             case WORK_ORDER_OPENED -> workOrder(true);
             case WORK_ORDER_RESOLVED ->
                 "Work order %s was resolved with %s".formatted(value("workOrderId"), value("action"));

@@ -71,7 +71,8 @@ record NotificationCheck(Order order, CardPayment payment, List<Refund> refunds,
     private boolean isPossible(String kind, String about) {
         CardOrder card = order.card();
         if (card == null) {
-            return false;
+            // Version 0 reports the removal of a mark, whose order is canceled.
+            return order.state() == CANCELED && kind.equals("OrderBalanceChanged") && about.equals("0");
         }
         return switch (kind) {
             case "OrderProcessing" -> card.checkout();

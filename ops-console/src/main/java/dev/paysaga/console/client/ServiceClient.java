@@ -3,6 +3,7 @@ package dev.paysaga.console.client;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.paysaga.console.shared.ConsoleProperties;
+import dev.paysaga.events.internal.ReleasedRefusals;
 import dev.paysaga.saga.web.Problem;
 import jakarta.servlet.ServletContext;
 import java.io.IOException;
@@ -172,6 +173,18 @@ public final class ServiceClient implements AutoCloseable {
         }
     }
 
+    /** Sends a DELETE request, which is safe to repeat. */
+    public <T> Reply<T> delete(String service, String path, Class<T> type, String token) {
+        try {
+            return send(
+                    service,
+                    request(service, path, token).timeout(ACTION_TIMEOUT).DELETE(),
+                    type);
+        } finally {
+            changes.incrementAndGet();
+        }
+    }
+
     /** Sends a search as a POST request, which keeps its terms out of the URL. It changes nothing, so it has no key. */
     public <T> Reply<T> search(String service, String path, Map<String, ?> terms, Class<T> type) {
         HttpRequest.Builder request = request(service, path, Operator.current().token())
@@ -267,18 +280,15 @@ public final class ServiceClient implements AutoCloseable {
         };
     }
 
-    /** A refused resolution has its reason in the first line. The work order's detail follows, whose advice would mislead. */
-    private static String reasonOnly(String detail) {
-        return detail.replaceFirst("^.* is still refused\\. (.+)\n(?s:.*)", "$1");
-    }
-
-    /** The detail of a problem (RFC 9457). */
+    /** The detail of a problem (RFC 9457). Of a refused resolution only the reason, because the work order's advice would mislead. */
     private String problem(int status, String body) {
         try {
             JsonNode problem = json.readTree(body);
             return problem.path("type").asString("").endsWith(":approval-required")
                     ? Reply.APPROVAL_REQUIRED
-                    : reasonOnly(problem.path("detail").asString("HTTP status " + status));
+                    : problem.path("refusalDetail")
+                            .asString(ReleasedRefusals.withoutAdvice(
+                                    problem.path("detail").asString("HTTP status " + status)));
         } catch (JacksonException e) {
             return "HTTP status " + status;
         }

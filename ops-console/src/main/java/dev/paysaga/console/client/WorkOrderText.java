@@ -43,8 +43,8 @@ public record WorkOrderText(
             return new WorkOrderText(
                     "The payer was charged " + amount + " for " + order
                             + " although it was canceled. Staff canceled the refund in the provider's dashboard.",
-                    "Send nothing yet. Ask the colleague who canceled it whether the payer was repaid in another way. If so, record that with"
-                            + " “Pay it yourself”, and do not pay again. If not, refund it in the provider's dashboard, and this work order closes by itself.",
+                    "Send nothing yet. Ask the colleague who canceled it whether the payer got a manual refund. If so, record that with"
+                            + " “Manual refund”, and do not pay again. If not, refund it in the provider's dashboard, and this work order closes by itself.",
                     null);
         }
         return switch (kind) {
@@ -127,9 +127,10 @@ public record WorkOrderText(
                                 ? "The chargeback of " + order + " was reversed or reopened after the payer could pay "
                                         + amount + " again."
                                 : "The payer paid " + amount + " for " + order
-                                        + " on its page, just as it was reported as paid in another way.",
+                                        + " on its page, just as it was reported as paid outside Paysaga.",
                         "Open the order, and check its attempts and your bank account. If two payments have arrived, return one. Then choose “Accept as is”.",
                         null);
+            case INVOICE_DIFFERENCE -> invoice(cause, "Bank transfers of " + amount + " were received for " + order);
             case ORDER_CHANGE_PROPOSED ->
                 new WorkOrderText(
                         switch (cause) {
@@ -138,8 +139,8 @@ public record WorkOrderText(
                             case "CAPTURE" ->
                                 "Charging " + amount + " for " + order + " needs a second person's approval.";
                             case "PAID_ANOTHER_WAY" ->
-                                "Recording " + order + ", worth " + amount
-                                        + ", as paid in another way needs a second person's approval.";
+                                "Marking " + order + ", worth " + amount
+                                        + ", as paid outside Paysaga needs a second person's approval.";
                             case "CANCEL" ->
                                 "Canceling " + order + ", worth " + amount + ", needs a second person's approval.";
                             default -> "A change of " + order + " needs a second person's approval.";
@@ -159,7 +160,7 @@ public record WorkOrderText(
             case LINE_SUSPENDED ->
                 new WorkOrderText(
                         "A bank or provider statement has " + amount + " that no recorded payment explains.",
-                        "The money is set aside until you decide. If it is a transfer or an invoice that is suggested below, continue there. Otherwise find out whose money it is, and choose “Assign the money”.",
+                        "The money is set aside until you decide. If it is an open transfer that is suggested below, match the two. Otherwise check whose money it is and which invoices it pays, and choose “Assign the money”.",
                         null,
                         true);
             case SETTLED_ELSEWHERE ->
@@ -211,6 +212,35 @@ public record WorkOrderText(
         };
     }
 
+    private static WorkOrderText invoice(String cause, String received) {
+        String compare = "Compare the transfers below with your invoice, and correct any share that is wrong. ";
+        String accept = " If all is as agreed, choose “Accept as is”.";
+        return switch (cause) {
+            case "STILL_PAYABLE" ->
+                new WorkOrderText(
+                        received + ", and it can still be paid online.",
+                        compare + "If they pay it, mark it as paid outside Paysaga, which closes this work order.",
+                        null);
+            case "UNDERPAID" ->
+                new WorkOrderText(
+                        received + ", which is less than its price, and it takes no further payment online.",
+                        compare
+                                + "If it was marked as paid by mistake, or its money was recalled, open the order and remove the mark."
+                                + accept,
+                        null);
+            default ->
+                new WorkOrderText(
+                        received
+                                + (cause.equals("OVERPAID")
+                                        ? ", which is more than its price."
+                                        : ", and it is paid online too."),
+                        compare
+                                + "The order may cover only a part of the invoice, so check the total before you return any money."
+                                + accept,
+                        null);
+        };
+    }
+
     private static String order(@Nullable String number) {
         return number == null ? "an order" : "order " + number;
     }
@@ -240,7 +270,7 @@ public record WorkOrderText(
         String outcome = paid == null
                 ? "Send nothing until this work order's page shows the amount."
                 : ManualPayment.advice(WorkOrderKind.REFUND_OWED, String.valueOf(item.actor()), paid);
-        return new WorkOrderText(about + " is to be paid in another way. " + outcome, "", null);
+        return new WorkOrderText(about + " needs a manual refund. " + outcome, "", null);
     }
 
     private static WorkOrderText unclearRefund(String cause, String order, String amount) {
@@ -297,8 +327,8 @@ public record WorkOrderText(
     }
 
     private static String payElsewhere(String amount) {
-        return "First choose “Pay it yourself”, which stops retries through Paysaga. Wait until this page tells you to send "
-                + amount + " to the payer, by bank transfer or in another way. Send nothing while it awaits approval.";
+        return "First choose “Manual refund”, which stops retries through Paysaga. Wait until this page tells you to send "
+                + amount + " to the payer, for example by bank transfer. Send nothing while it awaits approval.";
     }
 
     private static WorkOrderText mismatch(String cause, String order, String amount) {

@@ -24,7 +24,7 @@ public record CandidateItem(
 
     /** Such as "Deposit DEP-1". */
     public String title() {
-        return (kind.equals("PAY_OUT") ? "Payment elsewhere" : Text.words(kind))
+        return (kind.equals("PAY_OUT") ? "Manual payment" : Text.words(kind))
                 + (reference == null ? "" : " " + reference)
                 + (orderName == null ? "" : " for order " + orderName);
     }
@@ -33,13 +33,13 @@ public record CandidateItem(
     public record Debt(UUID workOrderId, @Nullable String orderName, long amount, String account) {}
 
     /** @param state of its latest attempt: PAYABLE, PAID, REFUNDED, UNPAID, HELD or TRANSFERRED */
-    public record Invoice(UUID orderId, String reference, long amount, String account, String state, long transferred) {
-
-        /** Whether it has no money, and can take no other payment. */
-        public boolean awaitsLine() {
-            return state.equals("HELD") || state.equals("REFUNDED");
-        }
-    }
+    public record Invoice(
+            UUID orderId,
+            String reference,
+            long amount,
+            String account,
+            String state,
+            @Nullable Long received) {}
 
     public record OtherMoney(String actor, String note) {}
 

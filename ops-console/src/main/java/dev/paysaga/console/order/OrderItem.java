@@ -33,7 +33,9 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
         boolean unpaid = order.reason() == null
                 ? balance().chargedBack() >= balance().taken()
                 : !order.reason().equals("ALREADY_PAID");
-        return order.reference() != null && !order.anotherWay() && unpaid;
+        return order.reference() != null
+                && (!order.anotherWay() || SeenOrder.MARK_REMOVED.equals(order.reason()))
+                && unpaid;
     }
 
     public String merchant() {

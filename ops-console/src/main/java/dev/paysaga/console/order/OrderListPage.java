@@ -12,6 +12,7 @@ import dev.paysaga.console.recording.domain.DateRange;
 import dev.paysaga.console.recording.domain.ListedState;
 import dev.paysaga.saga.Names;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,12 @@ public class OrderListPage {
 
     private final Pages pages;
     private final OrderIndex index;
+    private final Receipts receipts;
 
-    OrderListPage(Pages pages, OrderIndex index) {
+    OrderListPage(Pages pages, OrderIndex index, Receipts receipts) {
         this.pages = pages;
         this.index = index;
+        this.receipts = receipts;
     }
 
     /** The filter as it was entered. */
@@ -60,6 +63,7 @@ public class OrderListPage {
                     Names.normalized(q).isEmpty() ? "" : q,
                     merchantId.strip(),
                     state == null ? byName : state.events(),
+                    state == null ? null : state == ListedState.PAID,
                     unsettled,
                     atRisk || state == ListedState.PAID ? atRisk : null,
                     method,
@@ -134,9 +138,13 @@ public class OrderListPage {
     }
 
     private CsvFile file(Filter filter) {
+        var received = new HashMap<UUID, String>();
         return CsvFile.of("orders", after -> {
                     UUID last = after == null ? null : UUID.fromString(after);
-                    return Part.of(index.list(filter, last, ROWS_AT_ONCE), ROWS_AT_ONCE, SeenOrder::orderId);
+                    List<SeenOrder> orders = index.list(filter, last, ROWS_AT_ONCE);
+                    received.clear();
+                    received.putAll(receipts.byOrder(orders));
+                    return Part.of(orders, ROWS_AT_ONCE, SeenOrder::orderId);
                 })
                 .column("id", SeenOrder::orderId)
                 .column("number", SeenOrder::outTradeNo)
@@ -150,6 +158,7 @@ public class OrderListPage {
                 .column("risk", SeenOrder::risk)
                 .column("reference", SeenOrder::reference)
                 .column("state", SeenOrder::state)
+                .column("bank transfers", order -> received.get(order.orderId()))
                 .read();
     }
 }

@@ -54,6 +54,7 @@ public class OrderPages {
     private final Pages pages;
     private final OrderIndex index;
     private final OrderReader reader;
+    private final Receipts receipts;
     private final ServiceClient services;
     private final ActionFlow flow;
     private final EventStore recorded;
@@ -63,6 +64,7 @@ public class OrderPages {
             Pages pages,
             OrderIndex index,
             OrderReader reader,
+            Receipts receipts,
             ServiceClient services,
             ActionFlow flow,
             EventStore recorded,
@@ -70,6 +72,7 @@ public class OrderPages {
         this.pages = pages;
         this.index = index;
         this.reader = reader;
+        this.receipts = receipts;
         this.services = services;
         this.flow = flow;
         this.recorded = recorded;
@@ -100,7 +103,8 @@ public class OrderPages {
             @Nullable Trace trace,
             @Nullable PayerItem payer,
             @Nullable OrderSummary summary,
-            List<WorkOrderItem> proposals) {
+            List<WorkOrderItem> proposals,
+            @Nullable List<Receipts.Invoice> received) {
 
         /** Either service may know it first, or be unavailable. */
         public boolean isAtRisk() {
@@ -188,7 +192,10 @@ public class OrderPages {
                 item != null && (item.isCard() || item.order().reason() != null) ? reader.summary(id) : null,
                 item == null || (item.actions().isEmpty() && !item.mayBePaidAnotherWay())
                         ? List.of()
-                        : reader.proposals(id));
+                        : reader.proposals(id),
+                item != null && item.order().reference() instanceof String reference
+                        ? receipts.of(item.merchant(), List.of(reference))
+                        : List.of());
     }
 
     private @Nullable PayerItem payer(UUID id) {

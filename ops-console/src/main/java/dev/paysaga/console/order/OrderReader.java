@@ -97,7 +97,7 @@ public final class OrderReader implements RetryCheck {
     }
 
     /** The latest order that records a payment of this reference in another way, with any outcome. */
-    public Optional<OrderSummary> otherPayment(String merchantId, String reference) {
+    Optional<OrderSummary> otherPayment(String merchantId, String reference) {
         return Optional.ofNullable(search(List.of(reference), List.of()).value()).stream()
                 .flatMap(page -> page.orders().stream())
                 .filter(order -> order.anotherWay()

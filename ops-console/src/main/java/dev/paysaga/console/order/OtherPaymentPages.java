@@ -4,9 +4,14 @@ import dev.paysaga.console.action.ActionService;
 import dev.paysaga.console.action.ActionService.Command;
 import dev.paysaga.console.action.RecordedAction;
 import dev.paysaga.console.client.Operator;
+import dev.paysaga.console.client.Reply;
+import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.page.Pages;
+import dev.paysaga.saga.web.Problem;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -16,8 +21,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.view.RedirectView;
+import tools.jackson.databind.JsonNode;
 
-/** Records that an order's reference was paid in another way, such as by bank transfer. */
+/** Marks an order's reference as paid outside Paysaga, such as by bank transfer, and removes that mark. */
 @Controller
 @RequestMapping("/orders/{id}/paid-another-way")
 public class OtherPaymentPages {
@@ -25,18 +31,24 @@ public class OtherPaymentPages {
     private final Pages pages;
     private final ActionService actions;
     private final OrderReader orders;
+    private final ServiceClient services;
+    private final Receipts receipts;
 
-    OtherPaymentPages(Pages pages, ActionService actions, OrderReader orders) {
+    OtherPaymentPages(
+            Pages pages, ActionService actions, OrderReader orders, ServiceClient services, Receipts receipts) {
         this.pages = pages;
         this.actions = actions;
         this.orders = orders;
+        this.services = services;
+        this.receipts = receipts;
     }
 
-    public record Content(UUID id, OrderItem order) {}
+    public record Content(
+            UUID id, OrderItem order, @Nullable List<Receipts.Invoice> received) {}
 
     @GetMapping
     View form(@PathVariable UUID id) {
-        return pages.show("otherPayment", new Content(id, orders.order(id)));
+        return pages.show("otherPayment", read(id));
     }
 
     /**
@@ -58,7 +70,7 @@ public class OtherPaymentPages {
                 "v1/orders/" + id + "/paid-another-way",
                 "",
                 id,
-                "Record " + order.number() + " as paid in another way",
+                "Mark " + order.number() + " as paid outside Paysaga",
                 note);
         boolean accepted = actions.execute(command, Operator.current()).outcome() == RecordedAction.Outcome.DONE;
         UUID shown = accepted
@@ -70,5 +82,44 @@ public class OtherPaymentPages {
                 (workOrder == null ? "/orders/" + shown : "/work-orders/account/" + workOrder)
                         + (accepted ? "" : "?done=" + key),
                 true);
+    }
+
+    @GetMapping("/removal")
+    View removalForm(@PathVariable UUID id) {
+        return pages.show("markRemoval", read(id));
+    }
+
+    /** The id is the mark's own order, so a repeated form cannot remove a later mark. */
+    @PostMapping("/removal")
+    @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
+    View remove(@PathVariable UUID id, @RequestParam UUID key, @RequestParam(defaultValue = "") String note) {
+        var command = new Command(
+                key,
+                "order",
+                "v1/orders/" + id + "/paid-another-way",
+                "",
+                id,
+                "Remove the mark of " + orders.order(id).number(),
+                note);
+        Reply<JsonNode> reply = services.delete(
+                command.service(),
+                command.path(),
+                JsonNode.class,
+                Operator.current().token());
+        if (reply.value() == null) {
+            throw reply.isAnswered()
+                    ? Problem.of(HttpStatus.CONFLICT, "mark-not-removed", String.valueOf(reply.problem()))
+                    : Problem.of(
+                            HttpStatus.SERVICE_UNAVAILABLE,
+                            "item-unavailable",
+                            "order-service " + reply.problem() + ". Reload this page to try again.");
+        }
+        actions.recordDone(command, Operator.current(), reply.status());
+        return new RedirectView("/orders/" + id + "?done=" + key, true);
+    }
+
+    private Content read(UUID id) {
+        OrderItem order = orders.order(id);
+        return new Content(id, order, receipts.of(order.merchant(), List.of(order.number())));
     }
 }

@@ -1,16 +1,27 @@
 package dev.paysaga.console.overview;
 
+import static java.math.BigInteger.ZERO;
+
 import dev.paysaga.events.Amounts;
 import java.math.BigInteger;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The response of {@code GET /v1/ledger/daily-figures}. */
-public record DailyFigures(LocalDate firstDay, LocalDate lastDay, boolean complete, List<Day> days) {
+public record DailyFigures(
+        LocalDate firstDay, LocalDate lastDay, boolean complete, List<Day> days, List<Received> receivedByTransfer) {
+
+    /** Release 0.6.0 reports no transfers. */
+    public DailyFigures {
+        receivedByTransfer = Objects.requireNonNullElse(receivedByTransfer, List.of());
+    }
+
+    public record Received(String currency, BigInteger amount) {}
 
     /** One currency on one day, or the total of several days. Amounts are minor units. */
     public record Day(
@@ -46,7 +57,11 @@ public record DailyFigures(LocalDate firstDay, LocalDate lastDay, boolean comple
     }
 
     public Map<String, List<Day>> byCurrency() {
-        return days.stream().collect(Collectors.groupingBy(Day::currency, TreeMap::new, Collectors.toList()));
+        Map<String, List<Day>> found =
+                days.stream().collect(Collectors.groupingBy(Day::currency, TreeMap::new, Collectors.toList()));
+        receivedByTransfer.forEach(sum -> found.putIfAbsent(
+                sum.currency(), List.of(new Day(lastDay, sum.currency(), 0, ZERO, ZERO, ZERO, ZERO, 0))));
+        return found;
     }
 
     /** 0 for the first day. */

@@ -40,6 +40,9 @@ public final class OrderIndex {
     private static final String UNSETTLED =
             "last_event not in ('OrderPaid', 'OrderClosed', 'OrderRefunded', 'OrderRefundFailed')";
 
+    /** As in the index {@code orders_seen_marks}. */
+    private static final String IS_MARK = "(reason = '" + SeenOrder.PAID_ANOTHER_WAY + "')";
+
     private static final String ORDERS = "select * from orders_seen left join order_risks using (order_id)";
 
     /** The first comparison uses the index {@code orders_seen_number_end}. */
@@ -66,6 +69,7 @@ public final class OrderIndex {
      *
      * @param text reference, order number, refund number, payer's account, or order id; exact
      * @param lastEvents types, one of which the latest event has
+     * @param marks true to add the marks of payments outside Paysaga to those, false to leave them out
      * @param unsettled only orders that wait for something
      * @param atRisk true for only the orders that are disputed or at risk, false for none of them
      * @param method WALLET or CARD
@@ -75,6 +79,7 @@ public final class OrderIndex {
             String text,
             String merchantId,
             List<String> lastEvents,
+            @Nullable Boolean marks,
             boolean unsettled,
             @Nullable Boolean atRisk,
             String method,
@@ -84,12 +89,12 @@ public final class OrderIndex {
 
         /** Orders with this number or payer. */
         public static Filter of(String text) {
-            return new Filter(text, "", List.of(), false, null, "", null, new DateRange(null, null), null);
+            return new Filter(text, "", List.of(), null, false, null, "", null, new DateRange(null, null), null);
         }
 
         /** Unsettled wallet orders without an event for this long. */
         public static Filter stuck(Duration quietFor) {
-            return new Filter("", "", List.of(), true, null, "WALLET", quietFor, new DateRange(null, null), null);
+            return new Filter("", "", List.of(), null, true, null, "WALLET", quietFor, new DateRange(null, null), null);
         }
     }
 
@@ -122,8 +127,8 @@ public final class OrderIndex {
                         last_event = case when %1$s then excluded.last_event else o.last_event end,
                         last_at = case when %1$s then excluded.last_at else o.last_at end,
                         reference = coalesce(o.reference, excluded.reference),
-                        reason = coalesce(o.reason, excluded.reason)
-                    """.formatted(isNewer),
+                        reason = case when excluded.reason = '%2$s' then excluded.reason else coalesce(o.reason, excluded.reason) end
+                    """.formatted(isNewer, SeenOrder.MARK_REMOVED),
                     Rows.column(rows, UUID[]::new, SeenOrder::orderId),
                     Rows.column(rows, String[]::new, SeenOrder::merchantId),
                     Rows.column(rows, String[]::new, SeenOrder::outTradeNo),
@@ -205,7 +210,11 @@ public final class OrderIndex {
             values.add(filter.merchantId());
         }
         if (!filter.lastEvents().isEmpty()) {
-            conditions.add("last_event in (?" + ", ?".repeat(filter.lastEvents().size() - 1) + ")");
+            String marks = filter.marks() == null
+                    ? ""
+                    : filter.marks() ? " or " + IS_MARK : " and " + IS_MARK + " is not true";
+            conditions.add(
+                    "(last_event in (?" + ", ?".repeat(filter.lastEvents().size() - 1) + ")" + marks + ")");
             values.addAll(filter.lastEvents());
         }
         if (filter.unsettled()) {

@@ -149,6 +149,9 @@ class OrderRecorder {
         }
         SpecificRecord content = DECODED.contains(event.type()) ? decode(record, wire) : null;
         UUID order = orderId(event.key());
+        // The order of a mark is already closed.
+        boolean removal =
+                content instanceof OrderCanceled again && again.getReason().equals(SeenOrder.MARK_REMOVED);
         return order == null
                 ? null
                 : new SeenOrder(
@@ -158,7 +161,7 @@ class OrderRecorder {
                                 null,
                                 null,
                                 null,
-                                event.type(),
+                                removal ? "OrderClosed" : event.type(),
                                 event.time())
                         .with(
                                 null,

@@ -36,6 +36,9 @@ public record SeenOrder(
 
     public static final String PAID_ANOTHER_WAY = "PAID_ANOTHER_WAY";
 
+    /** The only reason that replaces another one. */
+    public static final String MARK_REMOVED = "MARK_REMOVED";
+
     private static final int TIME_SHIFT = 16;
 
     /** An order of which nothing else is known. */
@@ -122,7 +125,10 @@ public record SeenOrder(
     /** The state as a list shows it. */
     public String state() {
         if (PAID_ANOTHER_WAY.equals(reason)) {
-            return "Paid in another way";
+            return "Paid outside Paysaga";
+        }
+        if (MARK_REMOVED.equals(reason)) {
+            return "Mark removed";
         }
         if ("REPLACED".equals(reason)) {
             return "Replaced";
@@ -167,6 +173,6 @@ public record SeenOrder(
                 null,
                 null,
                 terms.reference,
-                reason == null ? other.reason : reason);
+                reason == null || MARK_REMOVED.equals(other.reason) ? other.reason : reason);
     }
 }

@@ -121,7 +121,10 @@ final class KeyJobs {
                                 key.detail()),
                         at -> key.needsWorkOrder(now, at)))
                 .toList();
-        report(WorkOrderKind.PROVIDER_KEY_REJECTED, troubles, "The key works again, or its account is disabled.");
+        report(
+                WorkOrderKind.PROVIDER_KEY_REJECTED,
+                troubles,
+                "The key works again, or its account is disabled and nothing waits for it.");
     }
 
     private void reportShops(List<ShopKey> keys) {

@@ -31,9 +31,9 @@ public record DecisionForm(String action, String note, String amount, String acc
     }
 
     /** The form as a page first shows it. A posting is filled in from the difference. */
-    static DecisionForm initial(Option option, @Nullable RecordedDifference difference) {
+    static DecisionForm initial(Option option, @Nullable RecordedDifference difference, String suggestedAccount) {
         if (option.input() != Input.POSTING || difference == null || difference.currency() == null) {
-            return new DecisionForm(option.action(), "", "", "", "", "");
+            return new DecisionForm(option.action(), "", "", suggestedAccount, "", "");
         }
         String amount = difference.amount() == null
                 ? ""

@@ -9,12 +9,9 @@ import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.finance.CandidateItem;
 import dev.paysaga.console.finance.FinanceCalls;
-import dev.paysaga.console.order.OrderReader;
-import dev.paysaga.console.order.OrderSummary;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
 import dev.paysaga.console.page.Text;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads what a suspended line may be, and asks staff about it before they assign the line to an account. */
 @Component
-public record LineQuestions(
-        FinanceCalls calls, OrderReader orders, ActionService actions, Pages pages, JsonMapper json) {
+public record LineQuestions(FinanceCalls calls, ActionService actions, Pages pages, JsonMapper json) {
 
     /** @param problem why the answer was not recorded */
     public record Content(
@@ -45,12 +41,7 @@ public record LineQuestions(
         Reply<CandidateItem.Page> reply =
                 calls.ask(path(order) + "/candidates" + new Query().with("account", account), CandidateItem.Page.class);
         CandidateItem.Page found = requireNonNullElse(reply.value(), CandidateItem.Page.NONE);
-        var otherPayments = new HashMap<UUID, OrderSummary>();
-        for (CandidateItem.Invoice invoice : found.invoices()) {
-            orders.otherPayment(invoice.account().substring(0, invoice.account().indexOf('/')), invoice.reference())
-                    .ifPresent(record -> otherPayments.put(invoice.orderId(), record));
-        }
-        return new SuspendedLine(reply.status() != HttpStatus.NOT_FOUND.value(), found, otherPayments);
+        return new SuspendedLine(reply.status() != HttpStatus.NOT_FOUND.value(), found);
     }
 
     /**
@@ -77,7 +68,7 @@ public record LineQuestions(
                 .problem();
     }
 
-    private static String path(WorkOrderItem order) {
+    static String path(WorkOrderItem order) {
         return "v1/statement-lines/" + order.aggregateId();
     }
 }

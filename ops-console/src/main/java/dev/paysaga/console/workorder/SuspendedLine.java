@@ -3,12 +3,9 @@ package dev.paysaga.console.workorder;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.client.WorkOrderText;
 import dev.paysaga.console.finance.CandidateItem;
-import dev.paysaga.console.order.OrderSummary;
-import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.events.Amounts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -18,17 +15,10 @@ import org.springframework.util.StringUtils;
  * The statement line that a work order is about.
  *
  * @param stored false for other work orders, and once the line's import is reversed
- * @param otherPayments for an invoice's order, the order that records its payment in another way
  */
-public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<UUID, OrderSummary> otherPayments) {
+public record SuspendedLine(boolean stored, CandidateItem.Page candidates) {
 
-    static final SuspendedLine NONE = new SuspendedLine(false, CandidateItem.Page.NONE, Map.of());
-
-    /** Whether its payment in another way is recorded, but its page is still being closed or account-service has yet to hear of it. */
-    public boolean isPending(CandidateItem.Invoice invoice) {
-        return otherPayments.get(invoice.orderId()) instanceof OrderSummary record
-                && (record.reason() == null || SeenOrder.PAID_ANOTHER_WAY.equals(record.reason()));
-    }
+    static final SuspendedLine NONE = new SuspendedLine(false, CandidateItem.Page.NONE);
 
     /** What staff must rule out before they assign the line to this account. */
     public List<UUID> questions(String account) {
@@ -39,9 +29,6 @@ public record SuspendedLine(boolean stored, CandidateItem.Page candidates, Map<U
         candidates.debts().stream()
                 .filter(debt -> debt.account().equals(account))
                 .forEach(debt -> ids.add(debt.workOrderId()));
-        candidates.invoices().stream()
-                .filter(invoice -> invoice.account().equals(account) && !invoice.awaitsLine())
-                .forEach(invoice -> ids.add(invoice.orderId()));
         return ids;
     }
 

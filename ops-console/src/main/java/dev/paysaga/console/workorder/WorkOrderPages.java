@@ -46,12 +46,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.View;
+import org.springframework.web.servlet.view.RedirectView;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Decisions that wait for a person, of all services. */
@@ -67,6 +69,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     private final TransferPlanner planner;
     private final RedrivePlanner redrives;
     private final LineQuestions lines;
+    private final ShareCalls shares;
     private final OrderIndex index;
     private final JsonMapper json;
 
@@ -79,6 +82,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             TransferPlanner planner,
             RedrivePlanner redrives,
             LineQuestions lines,
+            ShareCalls shares,
             OrderIndex index,
             JsonMapper json) {
         super(pages, services, batches, KIND);
@@ -87,6 +91,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         this.planner = planner;
         this.redrives = redrives;
         this.lines = lines;
+        this.shares = shares;
         this.index = index;
         this.json = json;
     }
@@ -124,6 +129,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             List<Option> options,
             @Nullable RecordedDifference difference,
             SuspendedLine line,
+            ShareCalls.Content shares,
             RefundCase story,
             ActionFlow.History history,
             List<RecordedAction> requests,
@@ -140,7 +146,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         public DecisionForm form(Option option) {
             return refused != null && refused.action().equals(option.action())
                     ? refused
-                    : DecisionForm.initial(option, difference);
+                    : DecisionForm.initial(option, difference, shares.account());
         }
     }
 
@@ -219,7 +225,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     @GetMapping("/{service}/{id}")
     View show(
             @PathVariable String service, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID done) {
-        return show(HttpStatus.OK, service, id, done, null, null);
+        return show(HttpStatus.OK, service, id, done, null, null, null);
     }
 
     private View show(
@@ -228,6 +234,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             UUID id,
             @Nullable UUID done,
             @Nullable DecisionForm refused,
+            @Nullable ShareForm typedShares,
             @Nullable String problem) {
         WorkOrderItem order = find(service, id);
         return pages.show(
@@ -246,6 +253,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                                 ? differences.find(id).orElse(null)
                                 : null,
                         lines.read(order, ""),
+                        shares.show(order, typedShares),
                         RefundCase.of(order, services),
                         flow.history(id, done),
                         requests(order),
@@ -282,7 +290,8 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
             @RequestParam(defaultValue = "") String currency,
             @RequestParam(defaultValue = "") String refund,
             @RequestParam(defaultValue = "") String confirmed,
-            @RequestParam(defaultValue = "") List<UUID> otherMoney) {
+            @RequestParam(defaultValue = "") List<UUID> otherMoney,
+            @RequestParam MultiValueMap<String, String> parameters) {
         var form = new DecisionForm(action, note, amount, account, currency, refund);
         String page = "/work-orders/" + service + "/" + id;
         // Read first: if an earlier click has changed the refunds, that click is recorded by then.
@@ -297,8 +306,12 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         Option option = option(order, action);
         RefundChoice choice = story.choice(option, form);
         String refusal = choice instanceof RefundChoice.Refused refused ? refused.why() : form.refusal(order, option);
+        ShareForm typedShares = ShareForm.of(parameters).orElse(null);
+        if (refusal == null && typedShares != null && order.isOpen()) {
+            refusal = shares.state(order, form.account(), typedShares);
+        }
         if (refusal != null) {
-            return show(HttpStatus.BAD_REQUEST, service, id, null, form, "Nothing was done. " + refusal);
+            return show(HttpStatus.BAD_REQUEST, service, id, null, form, typedShares, "Nothing was done. " + refusal);
         }
         Optional<View> question = lines.ask(key, order, form, otherMoney);
         if (question.isPresent()) {
@@ -307,7 +320,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         Plan plan = plan(key, service, story, option, form, choice);
         String purpose = choice instanceof RefundChoice.One one
                 ? "This covers only " + one.refund().name() + "."
-                : "";
+                : shares.purpose(order, form.account());
         if (!Confirmation.covers(confirmed, plan.transfers(), purpose)) {
             return order.isOpen()
                     ? review(story, option, form, plan.transfers(), purpose)
@@ -316,9 +329,27 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         return flow.execute(plan.command(), page);
     }
 
+    @PostMapping("/account/{id}/shares")
+    @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
+    View correctShares(
+            @PathVariable UUID id,
+            @RequestParam String account,
+            @RequestParam MultiValueMap<String, String> parameters) {
+        ShareForm form = ShareForm.of(parameters).orElse(new ShareForm(List.of()));
+        return shares.state(find("account", id), account, form) instanceof String problem
+                ? show(HttpStatus.BAD_REQUEST, "account", id, null, null, form, problem)
+                : new RedirectView("/work-orders/account/" + id, true);
+    }
+
     private View alreadyResolved(String service, UUID id) {
         return show(
-                HttpStatus.CONFLICT, service, id, null, null, "Nothing was done. This work order is already resolved.");
+                HttpStatus.CONFLICT,
+                service,
+                id,
+                null,
+                null,
+                null,
+                "Nothing was done. This work order is already resolved.");
     }
 
     private View review(

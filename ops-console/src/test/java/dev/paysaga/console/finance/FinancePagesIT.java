@@ -220,6 +220,34 @@ class FinancePagesIT extends LedgerServer {
     }
 
     @Test
+    void shares_are_stated_as_typed_before_the_assignment_is_confirmed() throws Exception {
+        var fields = new HashMap<>(Map.of(
+                "amount",
+                "77",
+                "account",
+                "acme/shop",
+                "reference0",
+                " <b>1 ",
+                "share0",
+                "twenty",
+                "reference1",
+                "INV-2",
+                "share1",
+                "57"));
+        String refused =
+                browser.submit(page(WORK_ORDER), "value=\"PAY_OUT\"", fields).body();
+        assertThat(refused).contains("Nothing was done", "value=\"twenty\"").doesNotContain("<b>1");
+
+        fields.put("share0", "20,00");
+        browser.submit(refused, "value=\"PAY_OUT\"", fields);
+
+        assertThat(StubFinance.POSTS)
+                .singleElement()
+                .asString()
+                .contains(StubFinance.LINE + "/shares", "\"<b>1\"", "2000", "5700");
+    }
+
+    @Test
     void an_import_is_reversed_after_a_review() throws Exception {
         String review = browser.submit(
                         page("/finance/sources/main"), StubFinance.IMPORT_ID, Map.of("note", "wrong file"))

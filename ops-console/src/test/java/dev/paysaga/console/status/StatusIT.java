@@ -83,8 +83,8 @@ class StatusIT extends PagesServer {
         IntStream.range(0, 4)
                 .parallel()
                 .forEach(replica ->
-                        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", true, false))));
-        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", false, true)));
+                        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", true, false, false))));
+        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", false, true, false)));
         // account-service is down, which changes nothing.
         keys.check();
 
@@ -93,7 +93,7 @@ class StatusIT extends PagesServer {
                 .extracting(WorkOrder::merchantId)
                 .containsExactly("acme");
 
-        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", false, false)));
+        keys.reportProviders(List.of(new ProviderKey(account, "acme", "ACTIVE", false, false, false)));
 
         assertThat(keys.cardsFail()).isFalse();
         assertThat(openOfKind("PROVIDER_KEY_REJECTED")).isEmpty();

@@ -100,7 +100,7 @@ class OfferedActionsTest {
                         "What to do.",
                         "Technical details",
                         "what happened; RESEND helps",
-                        "Pay it yourself",
+                        "Manual refund",
                         "Recommended",
                         "Pay 3.00 EUR to the payer yourself, but only when this work order tells you to",
                         "No longer owed");

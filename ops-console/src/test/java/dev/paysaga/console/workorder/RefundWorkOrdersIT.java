@@ -104,7 +104,7 @@ class RefundWorkOrdersIT extends LedgerServer {
         assertThat(submit(get(path), PAY, Map.of())).contains(CONFIRM, "perhaps as a duplicate");
         assertThat(get(selection(path)))
                 .contains("Staff canceled", "No longer owed")
-                .doesNotContain("Pay it yourself");
+                .doesNotContain("Manual refund");
     }
 
     @Test

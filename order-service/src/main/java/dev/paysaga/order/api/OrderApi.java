@@ -28,6 +28,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -141,6 +142,18 @@ class OrderApi {
                 OrderChange.paidAnotherWay(orderId, merchant),
                 caller,
                 () -> placed(service.paidAnotherWay(terms, caller.actor()), merchant));
+    }
+
+    @DeleteMapping("/{orderId}/paid-another-way")
+    @PreAuthorize(OrderAccess.MAY_CHANGE)
+    @ApiOperation(
+            value =
+                    "Removes the mark that the order's reference was paid outside Paysaga, so that it can be paid again",
+            successStatus = 202,
+            problems = {"409 not-marked", "409 mark-pending"})
+    ResponseEntity<OrderView> removeMark(@PathVariable UUID orderId, Caller caller) {
+        String merchant = access.merchant(orderId, caller);
+        return placed(service.removeMark(existing(orderId, merchant).terms(), caller.actor()), merchant);
     }
 
     @PostMapping("/{orderId}/captures")

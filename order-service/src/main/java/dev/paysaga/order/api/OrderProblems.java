@@ -47,6 +47,8 @@ final class OrderProblems {
                     ORDER_CHANGED,
                     NO_REFERENCE,
                     ALREADY_PAID,
+                    NOT_MARKED,
+                    MARK_PENDING,
                     REFUND_NO_CONFLICT -> HttpStatus.CONFLICT;
             case CAPTURE_LINES_INVALID,
                     REFUND_NOT_REPLACEABLE,

@@ -11,6 +11,7 @@ public final class Cancellation {
     public static final String REPLACED = "REPLACED";
 
     public static final String PAID_ANOTHER_WAY = "PAID_ANOTHER_WAY";
+    public static final String MARK_REMOVED = "MARK_REMOVED";
 
     private Cancellation() {}
 
@@ -40,6 +41,7 @@ public final class Cancellation {
                 "The payer has already paid an order with this number or reference, which a restore has lost. Do not charge the payer again.";
             case REPLACED -> "A newer order with the same reference has replaced this one.";
             case PAID_ANOTHER_WAY -> "The payer has paid outside Paysaga, so this reference takes no further payment.";
+            case MARK_REMOVED -> "This order marked its reference as paid outside Paysaga. The mark was removed.";
             case "PAYMENT_UNDECIDED" ->
                 "A restore may have lost a payment with this reference, and the provider has not confirmed that it is unpaid.";
             case "PAYMENT_TIMED_OUT" -> "The payer did not pay in time.";
@@ -81,7 +83,7 @@ public final class Cancellation {
                     + " A new attempt works once they have expired.";
         }
         return (siblings.anotherWay()
-                        ? ", which was paid in another way."
+                        ? ", which was paid outside Paysaga."
                         : ", and the payer has paid it or is paying it.")
                 + " Do not charge the payer again.";
     }

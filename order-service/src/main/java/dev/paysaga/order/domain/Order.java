@@ -247,6 +247,11 @@ public record Order(
                 attempt);
     }
 
+    /** A canceled order with another reason. */
+    Order canceledFor(String why) {
+        return become(status, why, acks, refunds);
+    }
+
     /** Records an answer; the second of a pair takes the order to PAID or CANCELED. */
     Order acknowledged(Ack ack) {
         var all = EnumSet.of(ack);

@@ -1,10 +1,16 @@
 package dev.paysaga.order.domain;
 
+import dev.paysaga.events.OrderBalanceChanged;
+import dev.paysaga.events.ReferenceMark;
 import dev.paysaga.order.domain.References.Placement;
 import dev.paysaga.order.domain.References.Step;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decisions about a reference that was paid outside Paysaga, as by a bank transfer. The record of that payment is one more order with
@@ -62,6 +68,74 @@ public final class OtherPayments {
         return Reactions.startCanceling(record, Cancellation.PAID_ANOTHER_WAY, null);
     }
 
+    /**
+     * Removes a mark, which frees its reference. The record stays canceled, with another reason.
+     *
+     * @param named a record, or any other order with the reference for its current record
+     */
+    public static Outcome removeMark(Order named, Collection<Order> attempts) {
+        Order record = named.attempt().anotherWay()
+                ? named
+                : References.newest(attempts, OtherPayments::holdsReference)
+                        .or(() -> References.newest(attempts, OtherPayments::isRemoved))
+                        .orElse(named);
+        if (isRemoved(record)) {
+            return new Outcome.Repeated(record);
+        }
+        if (isPending(record)) {
+            return new Outcome.Refused(
+                    Refusal.MARK_PENDING,
+                    "The mark still waits for the payment page to close. Try again once order " + record.orderId()
+                            + " has a reason.");
+        }
+        if (!holdsReference(record)) {
+            return new Outcome.Refused(
+                    Refusal.NOT_MARKED,
+                    "Order " + named.terms().outTradeNo() + " is not marked as paid outside Paysaga.");
+        }
+        Order removed = withReason(Cancellation.MARK_REMOVED, record);
+        return new Outcome.Accepted(new Decision(removed, removalEvents(removed)));
+    }
+
+    /** Removes the order's mark if that is the reason. */
+    static Order withReason(@Nullable String reason, Order order) {
+        return Cancellation.MARK_REMOVED.equals(reason) && Cancellation.PAID_ANOTHER_WAY.equals(order.reason())
+                ? order.canceledFor(Cancellation.MARK_REMOVED)
+                : order;
+    }
+
+    /** Existing types, because consumers on earlier libraries park a new one. An OrderClosed that is still to come has the new reason. */
+    static List<SpecificRecord> removalEvents(Order removed) {
+        Terms terms = removed.terms();
+        var notice = new OrderBalanceChanged(
+                removed.orderId(),
+                terms.merchantId(),
+                terms.outTradeNo(),
+                terms.currency(),
+                removed.balance().ofPayer(),
+                0,
+                terms.notifyUrl(),
+                terms.eventMetadata(),
+                terms.reference(),
+                Cancellation.MARK_REMOVED);
+        return removed.status() == OrderStatus.CANCELED
+                ? List.of(Reactions.canceled(removed), notice)
+                : List.of(Reactions.canceled(removed));
+    }
+
+    /** For the OrderCanceled of a record; null for other orders. */
+    static @Nullable ReferenceMark mark(Order order) {
+        Terms terms = order.terms();
+        return holdsReference(order) || isRemoved(order)
+                ? new ReferenceMark(
+                        Objects.requireNonNull(terms.reference()), terms.currency(), terms.amount(), isRemoved(order))
+                : null;
+    }
+
+    static boolean isRemoved(Order order) {
+        return Cancellation.MARK_REMOVED.equals(order.reason());
+    }
+
     /** Whether the payer has paid the page too, which needs a work order. */
     public static boolean isPaidTwice(Order order) {
         return order.attempt().anotherWay() && Cancellation.ALREADY_PAID.equals(order.reason());
@@ -86,7 +160,7 @@ public final class OtherPayments {
                 "To count the other payment instead, cancel that order first. Any money that it takes is then returned.";
             case REFUNDED ->
                 "That payment was refunded, and the reference takes no further payment, so nothing needs to be recorded.";
-            default -> "If the payer has also paid in another way, return one of the two payments.";
+            default -> "If the payer has also paid outside Paysaga, return one of the two payments.";
         };
         return new Outcome.Refused(
                 Refusal.ALREADY_PAID,

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderAuthorized;
+import dev.paysaga.events.OrderBalanceChanged;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderCaptureFailed;
 import dev.paysaga.events.OrderClosed;
@@ -155,8 +156,9 @@ public final class PublishedHistory {
                         : now;
             case OrderConfirmed e -> confirmed(e.getAmount(), now);
             case OrderPaid e -> paid(confirmed(e.getAmount(), now));
-            case OrderCanceled e -> now.status().isUndecided() ? now.canceling(e.getReason()) : now;
-            case OrderClosed e -> closed(now.status().isUndecided() ? now.canceling(e.getReason()) : now);
+            case OrderCanceled e -> canceled(e.getReason(), now);
+            case OrderClosed e -> closed(canceled(e.getReason(), now));
+            case OrderBalanceChanged e -> OtherPayments.withReason(e.getReason(), now);
             case RefundRequested e -> refundRequested(e, paidBeforeRefund(now), now);
             case OrderRefunded e -> refunded(e, now);
             case OrderRefundFailed e -> refundFailed(e, now);
@@ -275,6 +277,10 @@ public final class PublishedHistory {
 
     private static Order paid(Order now) {
         return now.status() == OrderStatus.CONFIRMED ? both(Ack.STOCK_COMMITTED, Ack.PAYMENT_CAPTURED, now) : now;
+    }
+
+    private static Order canceled(String reason, Order now) {
+        return now.status().isUndecided() ? now.canceling(reason) : OtherPayments.withReason(reason, now);
     }
 
     private static Order closed(Order now) {

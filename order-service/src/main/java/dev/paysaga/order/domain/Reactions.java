@@ -182,7 +182,8 @@ public final class Reactions {
         if (OtherPayments.isPending(now)) {
             return new Outcome.Refused(
                     Refusal.ORDER_NOT_CANCELABLE,
-                    "Order " + now.orderId() + " records a payment in another way, which cannot be undone.");
+                    "Order " + now.orderId()
+                            + " marks its reference as paid outside Paysaga. Remove the mark instead.");
         }
         return switch (now.status()) {
             case CREATED, STOCK_RESERVED, PROCESSING, AUTHORIZED ->
@@ -386,12 +387,13 @@ public final class Reactions {
                 now.card().capturedAmount());
     }
 
-    private static OrderCanceled canceled(Order now) {
+    static OrderCanceled canceled(Order now) {
         return new OrderCanceled(
                 now.orderId(),
                 now.merchantId(),
                 requireNonNull(now.reason()),
-                OtherPayments.holdsReference(now) ? now.terms().reference() : null);
+                OtherPayments.holdsReference(now) ? now.terms().reference() : null,
+                OtherPayments.mark(now));
     }
 
     static Decision paid(Order now) {

@@ -29,5 +29,9 @@ public enum Refusal {
     /** Only an order with a reference can be paid in another way. */
     NO_REFERENCE,
     /** An order with the reference has the payer's money. */
-    ALREADY_PAID
+    ALREADY_PAID,
+    /** The reference has no mark to remove. */
+    NOT_MARKED,
+    /** The mark still waits for a payment page to close. */
+    MARK_PENDING
 }

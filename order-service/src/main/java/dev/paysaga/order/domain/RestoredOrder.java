@@ -47,6 +47,11 @@ public record RestoredOrder<E>(
         }
         Order restored = now;
         left.removeIf(event -> !PublishedHistory.contradicts(body.apply(event), restored));
+        if (OtherPayments.isRemoved(restored) && !OtherPayments.isRemoved(stored)) {
+            // Kafka may have only one of the two, which have different topics. A repetition has no effect.
+            return new RestoredOrder<>(
+                    restored, List.copyOf(steps), List.copyOf(left), OtherPayments.removalEvents(restored));
+        }
         boolean paidIsPublished = published.stream().map(body).anyMatch(OrderPaid.class::isInstance);
         return new RestoredOrder<>(
                 restored,

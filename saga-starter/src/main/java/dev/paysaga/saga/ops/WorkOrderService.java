@@ -17,6 +17,7 @@ import dev.paysaga.wire.Operations;
 import dev.paysaga.wire.Operations.Answer;
 import dev.paysaga.wire.Operations.Decision;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
@@ -140,7 +141,14 @@ final class WorkOrderService {
         // start of the saga.
         UUID id = EventIds.derive(order.id(), service, "Resolution/" + EventIds.next(System.currentTimeMillis()), 0);
         try {
-            commands.execute(id, command, catalog.route(command));
+            for (SpecificRecord outcome : commands.executeWithOutcome(id, command, catalog.route(command))) {
+                Map<String, String> refusal = operations.refusal(outcome);
+                if (!refusal.isEmpty()) {
+                    Problem problem = staysOpen(find(order.id()), decision);
+                    refusal.forEach(problem::with);
+                    throw problem;
+                }
+            }
         } catch (ImpossibleTransition e) {
             throw impossible(order, decision, String.valueOf(e.getMessage()));
         }
@@ -148,18 +156,24 @@ final class WorkOrderService {
 
     private void redrive(WorkOrder order, String actor) {
         ParkedEvent event = parked.waitingFor(order)
-                .orElseThrow(() ->
-                        refused(order, "Its event is no longer parked. Use WRITE_OFF once the cause is resolved."));
+                .orElseThrow(() -> refused(
+                        order,
+                        "EVENT_NOT_PARKED",
+                        "Its event is no longer parked. Use WRITE_OFF once the cause is resolved."));
         ParkedEvents.Release release = parked.redrive(event.id(), actor);
         if (release.outcome() == ParkedEvents.Outcome.NOT_FIRST) {
-            throw refused(order, "Its event waits behind another one of its key, which comes first.");
+            throw refused(
+                    order, "EVENT_NOT_FIRST", "Its event waits behind another one of its key, which comes first.");
         }
     }
 
     private void writeOff(WorkOrder order, Decision decision, String actor) {
         if (order.kind().equals(ParkingLot.WORK_ORDER_KIND)) {
             parked.waitingFor(order).ifPresent(event -> {
-                throw refused(order, "Parked event " + event.id() + " still waits. Redrive or skip it first.");
+                throw refused(
+                        order,
+                        "EVENT_STILL_PARKED",
+                        "Parked event " + event.id() + " still waits. Redrive or skip it first.");
             });
         }
         announcer.close(order, new Resolution(action(decision), actor, decision.note()), "WrittenOff");
@@ -168,10 +182,7 @@ final class WorkOrderService {
     private static WorkOrder requireResolvedBy(WorkOrder order, Decision decision) {
         Resolution how = order.resolution();
         if (how == null) {
-            throw refused(
-                    order,
-                    "Work order " + order.id() + " stays open: " + action(decision)
-                            + " was tried and is still refused. " + order.detail());
+            throw staysOpen(order, decision);
         }
         boolean redriven = how.action().equals(REDRIVE) && action(decision).equals(RETRY);
         if (!how.action().equals(action(decision)) && !redriven) {
@@ -194,7 +205,17 @@ final class WorkOrderService {
                 .with("workOrderId", order.id());
     }
 
-    private static Problem refused(WorkOrder order, String why) {
-        return Problem.of(HttpStatus.CONFLICT, "resolution-refused", why).with("workOrderId", order.id());
+    private static Problem staysOpen(WorkOrder order, Decision decision) {
+        return refused(
+                order,
+                "STILL_OPEN",
+                "Work order " + order.id() + " stays open: " + action(decision) + " was tried and is still refused. "
+                        + order.detail());
+    }
+
+    private static Problem refused(WorkOrder order, String code, String why) {
+        return Problem.of(HttpStatus.CONFLICT, "resolution-refused", why)
+                .with("workOrderId", order.id())
+                .with("refusal", code);
     }
 }

@@ -1,6 +1,7 @@
 package dev.paysaga.wire;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
@@ -202,5 +203,10 @@ public interface Operations {
     /** The command to carry out a decision. */
     default Optional<SpecificRecord> command(Answer answer) {
         return Optional.empty();
+    }
+
+    /** If this event reports that a command was refused, the members that the HTTP problem gets for it. Empty otherwise. */
+    default Map<String, String> refusal(SpecificRecord outcome) {
+        return Map.of();
     }
 }

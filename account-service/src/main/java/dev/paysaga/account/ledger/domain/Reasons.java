@@ -74,5 +74,14 @@ public final class Reasons {
     /** The hold was released at the provider. */
     public static final String AUTHORIZATION_CANCELED = "AUTHORIZATION_CANCELED";
 
+    /** An operator's command needs a current report from the provider, which has not responded. */
+    public static final String PROVIDER_UNAVAILABLE = "PROVIDER_UNAVAILABLE";
+
+    /** The same, if the report does not fit the payment. */
+    public static final String PROVIDER_MISMATCH = "PROVIDER_MISMATCH";
+
+    /** The account may already have a statement line's money. */
+    public static final String MAY_POST_TWICE = "MAY_POST_TWICE";
+
     private Reasons() {}
 }

@@ -7,6 +7,7 @@ import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.CardCall.State;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -76,6 +77,26 @@ public final class CardCalls {
                 change.put(call.withWorkOrder());
                 change.put(CardWorkOrders.refundUnknown(payment, call));
             }
+        }
+        return change.decision();
+    }
+
+    /**
+     * After a {@link #review}, at an account that is declared closed and does not respond. Fails the refunds that were never sent, so that
+     * they become debts. The last snapshot stands in for the inquiry.
+     */
+    public static Decision atClosedAccount(Payment payment, PaymentAccounts accounts, Instant now) {
+        var change = new CardChange(payment, accounts);
+        if (change.has(Card.Fact.MISMATCH) || !(change.card().snapshot() instanceof Snapshot last)) {
+            return change.decision();
+        }
+        change.openCalls().stream()
+                .filter(call -> call.kind() == Kind.REFUND && call.state() == State.PLANNED && !call.isPostponed(now))
+                .forEach(call ->
+                        change.put(call.answered(State.REFUSED, false, Reasons.PROVIDER_REFUSED, call.trace())));
+        CardRefunds.failRefused(last, change);
+        if (change.isUnwanted() && last.status() == Snapshot.Status.CAPTURED) {
+            UnwantedCards.undo(last, change, now, Duration.ZERO);
         }
         return change.decision();
     }

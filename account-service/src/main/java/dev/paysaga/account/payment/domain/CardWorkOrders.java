@@ -62,7 +62,7 @@ public final class CardWorkOrders {
                                 ? "staff canceled its refund at the provider. Ask them why before you repay it."
                                 : "the provider captured its payment and did not refund it.")
                         + " The money is in"
-                        + " suspense. To pay the payer elsewhere, choose PAY_OUT first. After a refund in the provider's dashboard or a"
+                        + " suspense. For a manual refund, choose PAY_OUT first. After a refund in the provider's dashboard or a"
                         + " chargeback, which debit the merchant, that amount is returned to the merchant automatically.");
         return canceled
                 ? workOrder.narrowedTo(

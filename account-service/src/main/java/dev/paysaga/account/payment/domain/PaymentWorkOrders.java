@@ -21,7 +21,7 @@ final class PaymentWorkOrders {
                 "The merchant's account " + merchant.accountId() + " refused the capture of order "
                         + payment.orderId() + " (" + merchant.refusal()
                         + "); its money is in suspense. RETRY credits the"
-                        + " account once it is open, PAY_OUT records that the merchant was paid elsewhere.");
+                        + " account once it is open, and PAY_OUT lets you pay the merchant manually afterwards.");
     }
 
     /** This refund is in suspense. */

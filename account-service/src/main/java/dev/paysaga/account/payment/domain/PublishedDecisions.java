@@ -74,7 +74,8 @@ public record PublishedDecisions(
             case PaymentReviewed e -> 2;
             case RefundSuspended e -> 2;
             case WorkOrderOpened e -> 2;
-            case WorkOrderResolved e -> 2;
+            // A correction of shares follows their assignment.
+            case WorkOrderResolved e -> e.getShares() != null && e.getAccount() == null ? 3 : 2;
             default -> -1;
         };
     }

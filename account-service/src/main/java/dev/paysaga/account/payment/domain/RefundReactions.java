@@ -127,7 +127,7 @@ public final class RefundReactions {
                                 + refund.refundNo() + " of order " + payment.orderId() + " " + refund.attempts()
                                 + " times (" + refusal
                                 + "); its money is in suspense. RETRY pays the payer's account if it"
-                                + " takes money, PAY_OUT records that the payer was paid elsewhere, RETURN gives"
+                                + " takes money, PAY_OUT lets you make a manual refund afterwards, RETURN gives"
                                 + " it back to the merchant."));
     }
 

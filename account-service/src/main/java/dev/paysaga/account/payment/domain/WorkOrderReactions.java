@@ -14,7 +14,9 @@ import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.WorkOrderOpened;
+import dev.paysaga.events.internal.ReleasedRefusals;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -100,12 +102,17 @@ public final class WorkOrderReactions {
         if (mismatch && !isPayOut(command)) {
             return Optional.empty(); // the only way to close a debt that a dashboard refund has made good
         }
-        return Optional.of(
-                Decision.of(payment, accounts).opening(workOrder.withLastAttempt(mismatch ? MISMATCH : NO_RESPONSE)));
+        String explanation = mismatch ? MISMATCH : NO_RESPONSE;
+        AccountWorkOrder amended = workOrder.withLastAttempt(explanation);
+        WorkOrderOpened refusal =
+                amended.refusedEvent(mismatch ? Reasons.PROVIDER_MISMATCH : Reasons.PROVIDER_UNAVAILABLE, explanation);
+        return Optional.of(new Decision(payment, accounts, List.of(), List.of(amended), List.of(refusal)));
     }
 
     static boolean isRefusedAsUnverified(WorkOrderOpened event) {
-        return event.getDetail().startsWith(REFUSED);
+        return event.getRefusal() instanceof String code
+                ? code.equals(Reasons.PROVIDER_UNAVAILABLE) || code.equals(Reasons.PROVIDER_MISMATCH)
+                : ReleasedRefusals.isUnverified(event.getDetail());
     }
 
     /** A recovery calls this directly: a published decision stands, whatever the balance is now. */
@@ -257,11 +264,9 @@ public final class WorkOrderReactions {
     static Decision stillRefused(
             AccountWorkOrder workOrder, Account account, Payment payment, PaymentAccounts accounts) {
         String refusal = Objects.requireNonNullElse(account.refusal(), Reasons.BALANCE_LIMIT);
+        String explanation = "Tried again and refused: " + account.accountId() + " is " + refusal + ".";
         return Decision.of(
-                payment,
-                accounts,
-                workOrder.openedEvent("Tried again and refused: " + account.accountId() + " is " + refusal + ". "
-                        + workOrder.detail()));
+                payment, accounts, workOrder.withLastAttempt(explanation).refusedEvent(refusal, explanation));
     }
 
     private WorkOrderReactions() {}

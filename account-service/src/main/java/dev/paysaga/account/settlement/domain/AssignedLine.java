@@ -1,13 +1,17 @@
 package dev.paysaga.account.settlement.domain;
 
 import dev.paysaga.saga.Names;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A statement line whose money an operator has moved to or from an account. A deposit or withdrawal for it would count twice. */
 public record AssignedLine(UUID lineId, String text) {
@@ -21,21 +25,50 @@ public record AssignedLine(UUID lineId, String text) {
 
     /** Whether its text has this number, with any spaces and punctuation: payers write DEP-1002 as "dep 1002". */
     public boolean names(String number) {
+        return occurrences(number, "").findAny().isPresent();
+    }
+
+    /** Those of these references that its text names, in that order. XH-1-2 does not name XH-1. */
+    public List<String> named(Set<String> references) {
+        record Hit(String reference, int start, int end) {
+            boolean isPartOf(Hit other) {
+                return other.start <= start && end <= other.end && end - start < other.end - other.start;
+            }
+        }
+        List<Hit> hits = references.stream()
+                .flatMap(reference ->
+                        occurrences(reference, "(?!-\\d)").map(found -> new Hit(reference, found.start(), found.end())))
+                .toList();
+        return hits.stream()
+                .filter(hit -> hits.stream().noneMatch(hit::isPartOf))
+                .sorted(Comparator.comparingInt(Hit::start).thenComparing(Hit::reference))
+                .map(Hit::reference)
+                .distinct()
+                .toList();
+    }
+
+    /** For finding the invoices that the line or the operator's note names. */
+    public AssignedLine withNote(@Nullable String note) {
+        return note == null ? this : new AssignedLine(lineId, text + " | note | " + note);
+    }
+
+    private Stream<MatchResult> occurrences(String number, String lookahead) {
         String characters = Words.folded(number)
                 .codePoints()
                 .filter(Character::isLetterOrDigit)
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining(SEPARATORS));
-        return !characters.isEmpty()
-                && Pattern.compile("(?<![\\p{L}\\p{N}])(?:" + characters + "|" + Pattern.quote(Words.folded(number))
-                                + ")(?![\\p{L}\\p{N}])")
+        return characters.isEmpty()
+                ? Stream.empty()
+                : Pattern.compile("(?<![\\p{L}\\p{N}])(?:" + characters + "|" + Pattern.quote(Words.folded(number))
+                                + ")(?![\\p{L}\\p{N}])" + lookahead)
                         .matcher(Words.folded(text))
-                        .find();
+                        .results();
     }
 
     /**
      * The references that its text can name, in upper case and with only ASCII letters and digits, as {@code payment_references} has them.
-     * Check a hit with {@link #names}.
+     * Check a hit with {@link #named}.
      */
     public Set<String> lookups() {
         List<String> words = NO_WORD.splitAsStream(Names.normalized(text))

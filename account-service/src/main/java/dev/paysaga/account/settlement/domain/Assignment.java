@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an operator may move a suspended line's money to or from one account. The account must not count the same money twice.
@@ -20,6 +19,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
     private static final Pattern PAYPAL = Pattern.compile("(?i)pay ?pal");
 
     private static final String OR_OTHER_MONEY = " If the line is other money, record that first.";
+    private static final String OR_SHARES = " To assign it anyway, state the line's shares first.";
 
     /** What is in suspense. */
     public enum Part {
@@ -53,14 +53,6 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
                                 "requests to the provider are failing or delayed, so this may belong to a payment that is still to be"
                                         + " updated. Try again once they work.")
                         : Optional.empty());
-    }
-
-    /** For finding the invoices that the line or the operator's note names. */
-    public Assignment withNote(@Nullable String note) {
-        return note == null
-                ? this
-                : new Assignment(
-                        new AssignedLine(line.lineId(), line.text() + " | " + note), amount, part, origin, sender);
     }
 
     /** Whether the line can still be matched with a transfer. The excess of a bank's line can be a further deposit. */
@@ -128,17 +120,11 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
                         + ", are already posted there. If this is their money, assign it again and leave the account empty."
                         + " Otherwise record it as a deposit or withdrawal, and match the two.";
             case PAYABLE_INVOICE ->
-                invoice + "an order can still pay that reference. Record order " + other.id()
-                        + " as paid in another way, and try again once that is confirmed." + OR_OTHER_MONEY;
+                invoice + "an order can still pay that reference. Mark order " + other.id()
+                        + " as paid outside Paysaga, and try again once that is confirmed." + OR_SHARES;
             case TRANSFERRED_INVOICE ->
-                invoice
-                        + "together with an earlier line, it would overpay order " + other.id()
-                        + ". If it is a second payment, send it back, and assign this line and that of the return to no account."
-                        + OR_OTHER_MONEY;
-            case PAID_INVOICE ->
-                invoice + "order " + other.id()
-                        + " is already paid. Refund that order first, or send the money back, and assign this line and that of the return to no account."
-                        + OR_OTHER_MONEY;
+                invoice + "together with an earlier line, it would overpay order " + other.id() + "." + OR_SHARES;
+            case PAID_INVOICE -> invoice + "order " + other.id() + " is already paid." + OR_SHARES;
         };
     }
 }

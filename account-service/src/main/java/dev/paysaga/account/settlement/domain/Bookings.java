@@ -150,7 +150,7 @@ final class Bookings {
                     current(line),
                     difference,
                     "is for " + source.format(line.gross()) + ", and was matched with "
-                            + Objects.requireNonNullElse(named.getFirst().reference(), "a payment elsewhere")
+                            + Objects.requireNonNullElse(named.getFirst().reference(), "a manual payment")
                             + (named.size() == 1 ? "" : " and " + (named.size() - 1) + " more")
                             + " for " + source.format(sum(named))
                             + ". The difference");

@@ -1,6 +1,8 @@
 package dev.paysaga.account.settlement.domain;
 
-import java.util.List;
+import dev.paysaga.account.invoices.domain.InvoiceState;
+import dev.paysaga.account.invoices.domain.InvoiceSums;
+import dev.paysaga.account.invoices.domain.Shares;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -8,33 +10,48 @@ import java.util.UUID;
  * A reference that a bank line names, with its latest order.
  *
  * @param account the merchant's
- * @param transferred what other lines with this reference have paid the merchant
+ * @param transferred the sum of its shares without the doubtful ones, and at least 0
+ * @param received the sum of all its shares
  */
 public record Invoice(
-        UUID orderId, String reference, long amount, String account, InvoiceState state, long transferred) {
+        UUID orderId,
+        String reference,
+        long amount,
+        String account,
+        InvoiceState state,
+        long transferred,
+        long received) {
 
     /**
-     * A line that was assigned to the merchant.
-     *
-     * @param line its text includes the operator's note
-     * @param amount negative if it took money back
-     * @param ruledOut the references of which an operator has said that it is not their money
+     * @param line the amount of the line that is to be decided. What exceeds the invoice may be meant for another one
+     * @return empty if the reference has neither an order nor a mark
      */
-    public record Receipt(AssignedLine line, long amount, List<String> ruledOut) {}
-
-    /** @param next the amount of the line that is to be decided. What exceeds the invoice may be meant for another one */
-    public Invoice after(List<Receipt> receipts, long next) {
-        long sum = Math.max(
+    public static Optional<Invoice> of(InvoiceSums sums, String account, long line) {
+        long transferred = Math.max(
                 0,
-                receipts.stream()
-                        .filter(this::isPaidBy)
-                        .mapToLong(Receipt::amount)
+                sums.receipts().stream()
+                        .filter(receipt -> receipt.basis() != Shares.Basis.DOUBTFUL)
+                        .mapToLong(InvoiceSums.Receipt::amount)
                         .sum());
-        boolean overpaid = !state.takesMoney() && Math.min(next, amount) > amount - sum;
-        return new Invoice(orderId, reference, amount, account, overpaid ? InvoiceState.TRANSFERRED : state, sum);
+        return sums.orders().stream().findFirst().or(sums::priced).map(latest -> {
+            // The latest order may be for only the rest of the invoice.
+            long total = sums.orders().stream()
+                    .mapToLong(InvoiceSums.Attempt::amount)
+                    .reduce(latest.amount(), Math::max);
+            InvoiceState state = latest.state().withHold(sums.mark() != null);
+            boolean overpaid = line > 0 && !state.takesMoney() && Math.min(line, total) > total - transferred;
+            return new Invoice(
+                    latest.orderId(),
+                    sums.reference(),
+                    latest.amount(),
+                    account,
+                    overpaid ? InvoiceState.TRANSFERRED : state,
+                    transferred,
+                    sums.received());
+        });
     }
 
-    /** How it could be paid twice if a line paid what remains; empty if it could not. */
+    /** How a line without shares could pay it twice; empty if it could not. */
     public Optional<Unconfirmed> risk() {
         return switch (state) {
             case PAYABLE, UNPAID -> unconfirmed(Unconfirmed.State.PAYABLE_INVOICE);
@@ -47,11 +64,5 @@ public record Invoice(
     private Optional<Unconfirmed> unconfirmed(Unconfirmed.State as) {
         return Optional.of(
                 new Unconfirmed(orderId, as, reference, transferred < amount ? amount - transferred : amount));
-    }
-
-    private boolean isPaidBy(Receipt receipt) {
-        return (Math.abs(receipt.amount()) == amount || !Words.isBare(reference))
-                && !receipt.ruledOut().contains(reference)
-                && receipt.line().names(reference);
     }
 }

@@ -1,7 +1,10 @@
 package dev.paysaga.account.suspense.domain;
 
+import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.AdjustableAccount;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.events.LineShares;
+import dev.paysaga.events.WorkOrderResolved;
 import java.util.List;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
@@ -34,5 +37,30 @@ public record AdjustmentDecision(
     /** No money moves, and an operator has to decide. */
     static AdjustmentDecision of(AccountWorkOrder open) {
         return new AdjustmentDecision(null, List.of(), List.of(open), List.of(open.openedEvent()));
+    }
+
+    /** A command was refused, and its work order stays open. */
+    static AdjustmentDecision refused(AccountWorkOrder open, String code, String explanation) {
+        AccountWorkOrder amended = open.withLastAttempt(explanation);
+        return new AdjustmentDecision(
+                null, List.of(), List.of(amended), List.of(amended.refusedEvent(code, explanation)));
+    }
+
+    /** The work order of the statement line that this assigns to a merchant's account; null if it does something else. */
+    public @Nullable AccountWorkOrder lineForMerchant() {
+        boolean assigns = adjusted != null
+                && adjusted.account().kind() == Account.Kind.MERCHANT
+                && workOrders.getFirst().kind() == AccountWorkOrder.Kind.LINE_SUSPENDED;
+        return assigns ? workOrders.getFirst() : null;
+    }
+
+    /** Adds the shares of that line to the outcome, from which a recovery restores them. */
+    public AdjustmentDecision with(LineShares shares) {
+        var outcome = (WorkOrderResolved) events.getFirst();
+        return new AdjustmentDecision(
+                adjusted,
+                transfers,
+                workOrders,
+                List.of(WorkOrderResolved.newBuilder(outcome).setShares(shares).build()));
     }
 }

@@ -112,13 +112,16 @@ public final class Adjustments {
             return post(command, named, account);
         }
         String outcome = describe(command) + ", which is refused: " + refusal + ".";
-        return AdjustmentDecision.of(
-                named == null
-                        ? AccountWorkOrder.differenceNotPosted(
-                                command,
-                                outcome + " Nothing was moved. POST_TO_SUSPENSE tries again, also with another account"
-                                        + " or amount; WRITE_OFF does without it.")
-                        : named.withLastAttempt(outcome));
+        String code = Objects.requireNonNull(refusal);
+        if (named != null) {
+            return AdjustmentDecision.refused(named, code, outcome);
+        }
+        var opened = AccountWorkOrder.differenceNotPosted(
+                command,
+                outcome + " Nothing was moved. POST_TO_SUSPENSE tries again, also with another account"
+                        + " or amount; WRITE_OFF does without it.");
+
+        return new AdjustmentDecision(null, List.of(), List.of(opened), List.of(opened.refusedEvent(code, outcome)));
     }
 
     /**
@@ -169,8 +172,11 @@ public final class Adjustments {
         }
         return objection
                 .apply(payee.key())
-                .map(why -> AdjustmentDecision.of(workOrder.withLastAttempt("PAY_OUT with account " + payee.key()
-                        + " was refused, because it could post the money twice: " + why)))
+                .map(why -> AdjustmentDecision.refused(
+                        workOrder,
+                        Reasons.MAY_POST_TWICE,
+                        "PAY_OUT with account " + payee.key() + " was refused, because it could post the money twice: "
+                                + why))
                 .orElse(decided);
     }
 
@@ -270,8 +276,10 @@ public final class Adjustments {
                 : refusal(account, Objects.requireNonNull(workOrder.currency()), change);
         if (account == null || refusal != null) {
             String name = account == null ? String.valueOf(command.getAccount()) : account.key();
-            return AdjustmentDecision.of(
-                    workOrder.withLastAttempt(kind + " with account " + name + " was refused: " + refusal + "."));
+            return AdjustmentDecision.refused(
+                    workOrder,
+                    Objects.requireNonNull(refusal),
+                    kind + " with account " + name + " was refused: " + refusal + ".");
         }
         return close(
                 command,

@@ -35,7 +35,8 @@ public final class PublishedAdjustments {
         return switch (published) {
             case WorkOrderOpened opened ->
                 opened.getKind().equals(AccountWorkOrder.Kind.LINE_SUSPENDED.name())
-                        || opened.getKind().equals(WorkOrderKind.SETTLED_ELSEWHERE.name());
+                        || opened.getKind().equals(WorkOrderKind.SETTLED_ELSEWHERE.name())
+                        || opened.getKind().equals(WorkOrderKind.INVOICE_DIFFERENCE.name());
             case WorkOrderResolved resolved ->
                 resolved.getMerchantId().equals(Account.SYSTEM) && ResolutionAction.of(resolved.getAction()) == null;
             default -> false;

@@ -3,10 +3,14 @@ package dev.paysaga.account.settlement.domain;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.account.invoices.domain.InvoiceState;
+import dev.paysaga.account.invoices.domain.InvoiceSums;
+import dev.paysaga.account.invoices.domain.Shares;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.settlement.domain.Assignment.Facts;
 import dev.paysaga.account.settlement.domain.Assignment.Origin;
 import dev.paysaga.account.settlement.domain.Assignment.Part;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -48,7 +52,7 @@ class AssignmentTest {
             Thanks     |   70 | WHOLE     | BANK           | BYPASSED_CHARGE |       |
             PayPal     |   70 | WHOLE     | BANK           | BYPASSED        |       |
             Thanks     |  100 | WHOLE     | BANK           | BYPASSED        |       | does not hold
-            inv 4711   |  100 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 | paid in another way
+            inv 4711   |  100 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 | paid outside Paysaga
             INV-4711   |   40 | WHOLE     | BANK           | PAYABLE_INVOICE | INV-4711 |
             INV-4711   |  100 | WHOLE     | BANK           | PAID_INVOICE    | INV-4711 | already paid
             INV-4711   |  100 | WHOLE     | BANK           | TRANSFERRED_INVOICE | INV-4711 | an earlier line
@@ -135,13 +139,53 @@ class AssignmentTest {
     void a_line_can_complete_only_an_invoice_that_takes_no_other_money(
             String reference, InvoiceState ofOrder, boolean held, long earlier, long amount, String objection) {
         var line = new AssignedLine(LINE, reference);
-        Invoice invoice = new Invoice(OTHER, reference, 100, "m/t", ofOrder.withHold(held), 0)
-                .after(List.of(new Invoice.Receipt(line, earlier, List.of())), amount);
+        var order = new InvoiceSums.Attempt(OTHER, 100, 0, ofOrder);
+        Shares.Basis basis = new SuggestedShares(List.of(invoice(reference, 100)), earlier)
+                .assumed(null, Set.of())
+                .basis();
+        var sums = new InvoiceSums(
+                "m",
+                reference,
+                "EUR",
+                List.of(order),
+                held ? order : null,
+                List.of(new InvoiceSums.Receipt(LINE, LINE, earlier, basis, Instant.EPOCH)));
+        Invoice invoice = Invoice.of(sums, "m/t", amount).orElseThrow();
         var facts = new Facts(invoice.risk().stream().toList(), Set.of(), false);
 
         assertThat(new Assignment(line, amount, Part.WHOLE, Origin.BANK, "main")
                         .objection(facts)
                         .orElse("allowed"))
                 .contains(objection);
+    }
+
+    /** XH-1 costs 60, and XH-1-2 costs 40. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # text       | note      | line | in the form          | without shares
+            xh 1         |           | 20   | {XH-1=20}            | ASSUMED {XH-1=20}
+            Recall XH-1  |           | -60  | {XH-1=-60}           | ASSUMED {XH-1=-60}
+            xh 1 2       |           | 40   | {XH-1-2=40}          | ASSUMED {XH-1-2=40}
+            XH-1         | 2         | 60   | {XH-1=60}            | ASSUMED {XH-1=60}
+            XH-1-3       |           | 60   | {}                   | ASSUMED {}
+            Thanks       | Paid XH-1 | 60   | {XH-1=60}            | ASSUMED {XH-1=60}
+            Thanks       | NEW-1     | 60   | {}                   | ASSUMED {NEW-1=60}
+            XH-1, XH-1-2 | XH-1      | 100  | {XH-1=60, XH-1-2=40} | ASSUMED {XH-1=60, XH-1-2=40}
+            XH-1-2, XH-1 | XH-1      | 70   | {XH-1-2=40, XH-1=30} | DOUBTFUL {XH-1=70}
+            """)
+    void a_text_suggests_shares(String text, @Nullable String note, long amount, String inForm, String withoutShares) {
+        List<Invoice> named = new AssignedLine(LINE, text)
+                .withNote(note).named(Set.of("XH-1", "XH-1-2")).stream()
+                        .map(reference -> invoice(reference, reference.equals("XH-1") ? 60 : 40))
+                        .toList();
+        var suggested = new SuggestedShares(named, amount);
+        Shares assumed = suggested.assumed(note, Set.of());
+
+        assertThat(suggested.forForm()).hasToString(inForm);
+        assertThat(assumed.basis() + " " + assumed.amounts()).isEqualTo(withoutShares);
+    }
+
+    private static Invoice invoice(String reference, long price) {
+        return new Invoice(OTHER, reference, price, "m/t", InvoiceState.PAYABLE, 0, 0);
     }
 }

@@ -43,7 +43,7 @@ public record CardRefund(
             Map.entry("AMOUNT_NOT_SUPPORTED", "The provider does not support this amount"),
             Map.entry("RETURNED_TO_MERCHANT", "Staff marked it as failed"),
             Map.entry(EXCEEDS_CAPTURED, "Not sent, because it exceeded what was left of the payment"),
-            Map.entry(REFUNDED_ELSEWHERE, "Not sent, because the payer may have been repaid in another way"));
+            Map.entry(REFUNDED_ELSEWHERE, "Not sent, because the payer may already have been repaid"));
 
     public CardRefund {
         replaces = new TreeMap<>(Objects.requireNonNullElse(replaces, Map.of())); // release 0.5.0 does not send it
@@ -56,7 +56,7 @@ public record CardRefund(
         return switch (kind) {
             case REQUESTED -> "refund " + id;
             case OUTSIDE -> "dashboard refund " + id;
-            case PAID_ELSEWHERE -> "payment elsewhere " + id;
+            case PAID_ELSEWHERE -> "manual refund " + id;
             case KEPT -> "unrefunded amount " + id;
             case CANCELLATION -> "refund of the cancellation";
         };

@@ -125,7 +125,7 @@ public record Retries(List<Failed> failed, @Nullable Obstacle obstacle, String c
         return settled.isEmpty() || obstacle != null
                 ? null
                 : "Nothing is owed any more for the failed " + names(settled)
-                        + ", for example after a retry, a payment in another way or a voucher. Do not refund the same return again.";
+                        + ", for example after a retry, a manual refund or a voucher. Do not refund the same return again.";
     }
 
     private static String names(List<Failed> refunds) {

@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  * The key of a provider account, as account-service states it.
  *
  * @param refusing whether the account cannot charge, or its payment pages keep being refused
+ * @param callsWait whether refunds or other calls wait for a working key; null from release 0.6.0
  */
 public record ProviderKey(
-        UUID providerAccountId, String merchantId, String status, boolean keyRejected, boolean refusing) {
+        UUID providerAccountId,
+        String merchantId,
+        String status,
+        boolean keyRejected,
+        boolean refusing,
+        @Nullable Boolean callsWait) {
 
     private static final Duration WRITE_OFF_LASTS = Duration.ofDays(1);
 
@@ -24,16 +30,22 @@ public record ProviderKey(
 
     /** A key can pass its check and be rejected again for the next page, so its work order stays open until a page works. */
     public boolean fails() {
-        return isActive() && (keyRejected || refusing);
+        return isNeeded() && (keyRejected || refusing);
     }
 
     /** @param writtenOffAt when an operator wrote off the latest work order; null if that did not happen */
     public boolean needsWorkOrder(Instant now, @Nullable Instant writtenOffAt) {
-        return isActive() && keyRejected && (writtenOffAt == null || !now.isBefore(writtenOffAt.plus(WRITE_OFF_LASTS)));
+        return isNeeded() && keyRejected && (writtenOffAt == null || !now.isBefore(writtenOffAt.plus(WRITE_OFF_LASTS)));
     }
 
     /** The text of the work order. */
     public String detail() {
+        if (!isActive()) {
+            return "Stripe rejects the API key of the disabled provider account " + providerAccountId + " of merchant "
+                    + merchantId
+                    + ", so refunds or other requests for its earlier payments wait. Give that provider account a working key."
+                    + " If the Stripe account no longer exists, add this id to account.cards.closed-accounts: unsent refunds then fail, and staff can repay them.";
+        }
         return "Stripe rejects the API key of merchant " + merchantId
                 + ", so its card orders fail and its refunds wait."
                 + " The console's Providers page shows the cause. Enter a new key on the merchant's Set-up page.";
@@ -41,5 +53,9 @@ public record ProviderKey(
 
     private boolean isActive() {
         return status.equals("ACTIVE");
+    }
+
+    private boolean isNeeded() {
+        return isActive() || Boolean.TRUE.equals(callsWait);
     }
 }

@@ -30,7 +30,7 @@ public final class WorkOrderActions {
     /** Its work order has no money in suspense, so the request names no amount. */
     public static final Option PAID_ELSEWHERE = new Option(
             "PAY_OUT",
-            "Pay it yourself",
+            "Manual refund",
             "Debits the merchant's account, and sends no money. Pay %s to the payer yourself, but only when this work order tells you to.",
             Input.DEBT);
 
@@ -56,7 +56,7 @@ public final class WorkOrderActions {
             money(
                     Counterparty.EXTERNAL,
                     "PAY_OUT",
-                    "Pay it yourself",
+                    "Manual refund",
                     "Sends no money. Pay %s to the payer yourself, but only when this work order tells you to."),
             money(
                     Counterparty.MERCHANT,
@@ -165,7 +165,7 @@ public final class WorkOrderActions {
                         money(
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
-                                "Pay it yourself",
+                                "Manual refund",
                                 "Sends no money. Pay %s to the payer yourself, but only when this work order tells you to."),
                         money(
                                 Counterparty.MERCHANT,
@@ -182,7 +182,7 @@ public final class WorkOrderActions {
                         money(
                                 Counterparty.EXTERNAL,
                                 "PAY_OUT",
-                                "Pay it yourself",
+                                "Manual payment",
                                 "Sends no money. Pay %s to the merchant yourself, but only when this work order tells you to."));
             case REFUND_OWED -> List.of(PAID_ELSEWHERE, WAIVE);
             case REFUND_UNCLEAR -> List.of(WAS_RETRY, NEW_RETURN);
@@ -217,7 +217,7 @@ public final class WorkOrderActions {
                         new Option(
                                 "PAY_OUT",
                                 "Move elsewhere",
-                                "Moves %s to or from the account that you enter, or records an external payment.",
+                                "Moves %s to or from the account that you enter, or records that it is outside the ledger.",
                                 Input.ACCOUNT,
                                 Counterparty.NAMED));
             case LINE_SUSPENDED ->
@@ -258,6 +258,7 @@ public final class WorkOrderActions {
                     CHARGED_BACK,
                     DUPLICATE_ORDER,
                     PAID_TWICE,
+                    INVOICE_DIFFERENCE,
                     RESERVATION_UNDECIDED,
                     REQUESTS_LOST,
                     EVENTS_LOST,

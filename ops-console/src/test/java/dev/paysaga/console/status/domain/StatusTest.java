@@ -120,7 +120,8 @@ class StatusTest {
                         "m",
                         one.equals("disabled") ? "DISABLED" : "ACTIVE",
                         one.equals("rejected"),
-                        one.equals("refusing")))
+                        one.equals("refusing"),
+                        false))
                 .toList();
 
         assertThat(new Status(NOW, List.of(), List.of(), ProviderKey.noneWorks(keys), null, null, null).problems())
@@ -144,5 +145,15 @@ class StatusTest {
 
         assertThat(key.needsWorkOrder(NOW, writtenOff ? Instant.EPOCH : null)).isEqualTo(opens);
         assertThat(key.isEnding(NOW)).isEqualTo(stays);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, false", ", false"})
+    void a_disabled_accounts_rejected_key_needs_a_work_order_while_calls_wait(
+            @Nullable Boolean callsWait, boolean needed) {
+        var key = new ProviderKey(UUID.randomUUID(), "m", "DISABLED", true, false, callsWait);
+
+        assertThat(key.fails()).isEqualTo(needed);
+        assertThat(key.needsWorkOrder(NOW, null)).isEqualTo(needed);
     }
 }

@@ -103,7 +103,7 @@ public record OrderChange(
             return "Capture " + Amounts.format(captured, currency) + " of " + about + ".";
         }
         if (anotherWay != null) {
-            return "Record " + order.terms().reference() + " as paid in another way: " + about + ".";
+            return "Mark " + order.terms().reference() + " as paid outside Paysaga: " + about + ".";
         }
         return (capture == null ? "Cancel " : "Capture ") + about + ".";
     }

@@ -39,10 +39,16 @@ public final class CommandExecutor {
      * @throws ImpossibleTransition if the command is impossible in the present state; the transaction is to be rolled back
      */
     public void execute(UUID id, SpecificRecord command, EventRoute route) {
+        executeWithOutcome(id, command, route);
+    }
+
+    /** As {@link #execute}, and returns the events that it has published. */
+    public List<SpecificRecord> executeWithOutcome(UUID id, SpecificRecord command, EventRoute route) {
         var received = new ReceivedEvent(id, command, route.topic(), route.aggregateId(), null);
         var events = new ArrayList<SpecificRecord>();
         participants.forEach(participant -> events.addAll(react(participant, received)));
         outbox.append(Announcement.of(id, events));
+        return events;
     }
 
     private static <W> List<? extends SpecificRecord> react(Participant<W> participant, ReceivedEvent command) {

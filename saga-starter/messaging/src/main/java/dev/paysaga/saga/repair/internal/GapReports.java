@@ -53,6 +53,7 @@ record GapReports(
         };
         open(
                 id,
+                id,
                 "%s. The consumer %s may have missed events of the topic %s that were published %s. %s"
                         .formatted(
                                 gap.cause().text, group, gap.topic(), period + until, nextStep(outcome, gap.topic())));
@@ -82,15 +83,16 @@ record GapReports(
     }
 
     /** Warns of topics whose settings lose events. Compaction leaves no gap that a consumer would notice, so it opens a work order. */
-    void checkSettings(String service, Collection<String> topics, List<String> openDetails) {
+    void checkSettings(String service, Collection<String> topics, List<UUID> openAggregates) {
         long today = Instant.now().truncatedTo(ChronoUnit.DAYS).toEpochMilli();
         for (TopicRetention topic : states.retentions(topics)) {
             topic.problem(outboxRetention).ifPresent(problem -> {
                 String detail =
                         "Compaction keeps only the last event of each key. Correct the topic, reconcile, then close this work order with WRITE_OFF. "
                                 + problem;
-                if (topic.compacted() && !openDetails.contains(detail)) {
-                    open(EventIds.named(today, service + "/compacted/" + topic.topic()), detail);
+                String name = service + "/compacted/" + topic.topic();
+                if (topic.compacted() && !openAggregates.contains(EventIds.named(0, name))) {
+                    open(EventIds.named(today, name), EventIds.named(0, name), detail);
                 } else {
                     log.warn("{}", problem);
                 }
@@ -98,9 +100,9 @@ record GapReports(
         }
     }
 
-    private void open(UUID id, String detail) {
+    private void open(UUID id, UUID aggregate, String detail) {
         log.error("ALARM: {}", detail);
-        workOrders.get().openAll(List.of(WorkOrder.about(id, KIND, id, null, detail)));
+        workOrders.get().openAll(List.of(WorkOrder.about(id, KIND, aggregate, null, detail)));
     }
 
     private static Instant seconds(Instant time) {

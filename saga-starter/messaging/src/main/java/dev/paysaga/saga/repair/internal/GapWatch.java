@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -127,9 +128,9 @@ public final class GapWatch {
         attempt(creation);
         groups.forEach(group -> attempt(group::inspectAndRepair));
         attempt(() -> {
-            List<String> open = jdbc.query(
-                    "select detail from work_orders where status = 'OPEN' and kind = ?",
-                    (row, number) -> row.getString(1),
+            List<UUID> open = jdbc.query(
+                    "select aggregate_id from work_orders where status = 'OPEN' and kind = ?",
+                    (row, number) -> row.getObject(1, UUID.class),
                     GapReports.KIND);
             reported = open.size();
             if (!failed && System.nanoTime() - nextSettingsCheck >= 0) {

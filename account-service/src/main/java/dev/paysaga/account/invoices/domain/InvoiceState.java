@@ -1,4 +1,4 @@
-package dev.paysaga.account.settlement.domain;
+package dev.paysaga.account.invoices.domain;
 
 import dev.paysaga.account.payment.domain.Payment;
 
@@ -12,7 +12,7 @@ public enum InvoiceState {
     REFUNDED,
     /** It has ended without money, or was canceled or charged back. A new order can pay the reference. */
     UNPAID,
-    /** It has no money, and its reference is held as paid in another way. */
+    /** It has no money, and its reference is marked as paid outside Paysaga. */
     HELD,
     /** It has no money, but other lines have paid so much of it that this one would overpay it. */
     TRANSFERRED;
@@ -34,13 +34,13 @@ public enum InvoiceState {
         };
     }
 
-    /** @param held whether the reference is held as paid in another way */
+    /** @param held whether the reference is marked as paid outside Paysaga */
     public InvoiceState withHold(boolean held) {
         return held && !takesMoney() ? HELD : this;
     }
 
     /** Whether the order has or can get money that a line would add to. */
-    boolean takesMoney() {
+    public boolean takesMoney() {
         return this == PAYABLE || this == PAID;
     }
 }

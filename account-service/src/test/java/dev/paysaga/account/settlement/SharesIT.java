@@ -1,0 +1,159 @@
+package dev.paysaga.account.settlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paysaga.account.invoices.domain.Shares;
+import dev.paysaga.account.ledger.domain.Account;
+import dev.paysaga.account.recovery.AccountRecovery;
+import dev.paysaga.events.WorkOrderResolved;
+import dev.paysaga.saga.recovery.LostHistory;
+import dev.paysaga.saga.recovery.PublishedEvent;
+import dev.paysaga.wire.ConfluentWire;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+
+/** What the generated invoices do not cover: corrections, reversals, reports, recovery and bad input. */
+class SharesIT extends InvoiceTestBase {
+
+    @BeforeEach
+    void open_shop() {
+        openShop();
+    }
+
+    @Test
+    void a_correction_moves_the_work_order_and_shows_in_the_journal() {
+        mark(newOrder(), "A-1", 6000, false);
+        mark(newOrder(), "B-1", 4000, false);
+        List<JsonNode> lines = suspend(List.of("7000 A-1 B-1", "3000 Rest of B-1"));
+        lines.forEach(line -> assertThat(assign(line, "B-1")).isInstanceOf(WorkOrderResolved.class));
+        assertThat(reports("B-1")).map(Report::cause).containsExactly("OVERPAID");
+
+        state(lines.getFirst(), Map.of(" A-1 ", 6000L, "B-1", 1000L))
+                .expectStatus()
+                .isOk();
+
+        assertThat(reports("B-1")).isEmpty();
+        assertThat(received("A-1")).isEqualTo("6000 6000");
+        assertThat(merchantBalance()).isEqualTo(10_000);
+        get(token, "/v1/accounts/t/statement?format=csv")
+                .expectBody(String.class)
+                .value(csv -> assertThat(csv).contains(",A-1 (60.00) + B-1 (10.00),", ",B-1,"));
+    }
+
+    @Test
+    void the_rest_of_an_invoice_is_accepted_and_so_are_its_sums_until_they_change() {
+        List<JsonNode> lines = suspend(List.of("2000 A-1", "4000 A-1", "-100 A-1"));
+        order("A-1", 6000, false);
+        assign(lines.get(0), "first");
+        order("A-1", 4000, false);
+        mark(newOrder(), "A-1", 4000, false);
+        assertThat(assign(lines.get(1), "rest")).isInstanceOf(WorkOrderResolved.class);
+
+        accept(reports("A-1").getFirst());
+        state(lines.get(0), Map.of("A-1", 2000L)).expectStatus().isOk();
+        assertThat(reports("A-1")).isEmpty();
+
+        assign(lines.get(2), "recall");
+        assertThat(reports("A-1")).map(Report::received).containsExactly(5900L);
+    }
+
+    @Test
+    void taking_back_a_reversed_import_offsets_its_shares() {
+        mark(newOrder(), "A-1", 6000, false);
+        JsonNode line = suspend(List.of("6000 A-1")).getFirst();
+        assign(line, "paid");
+        reverse(
+                        bank,
+                        jdbc.sql("select import_id::text from statement_lines")
+                                .query(String.class)
+                                .single(),
+                        "")
+                .expectStatus()
+                .isOk();
+        UUID back = openWorkOrders(UUID.fromString(values(line, "lineId"))).getFirst();
+
+        assign(line.asObject().put("workOrderId", back.toString()), "undo");
+
+        assertThat(reports("A-1")).map(Report::received).containsExactly(0L);
+    }
+
+    @Test
+    void a_recovery_restores_an_assignment_with_its_latest_shares(
+            @Autowired AccountRecovery recovery, @Autowired ShareService shares, @Autowired ConfluentWire wire) {
+        order("B-1", 6000, false);
+        JsonNode line = suspend(List.of("6000 Thanks")).getFirst();
+        var newestFirst = new ArrayList<PublishedEvent>();
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            assign(line, "A-1");
+            for (long amount : List.of(1000L, 2000L)) {
+                shares.state(
+                        UUID.fromString(values(line, "workOrderId")),
+                        Account.open(merchant, "t", Account.Kind.MERCHANT, currency),
+                        new Shares(Shares.Basis.STATED, Map.of("B-1", amount)),
+                        "ops");
+            }
+            newestFirst.addAll(jdbc.sql("select payload from outbox where tx = pg_current_xact_id() order by seq desc")
+                    .query((row, number) ->
+                            new PublishedEvent(newOrder(), newOrder(), Instant.EPOCH, wire.decode(row.getBytes(1))))
+                    .list());
+        });
+        assertThat(merchantBalance()).isZero();
+
+        transaction.executeWithoutResult(
+                status -> recovery.restore(List.of(new LostHistory(values(line, "lineId"), newestFirst, Map.of()))));
+
+        assertThat(reports("B-1")).isEmpty();
+        assertThat(merchantBalance()).isEqualTo(6000);
+        assertThat(received("B-1")).isEqualTo("2000 6000");
+    }
+
+    @Test
+    void a_refusal_has_a_code_and_bad_shares_do_not_lift_it() {
+        order("A-1", 6000, true);
+        JsonNode line = suspend(List.of("6000 A-1")).getFirst();
+        for (var bad : List.of(
+                Map.of("A-1", 0L),
+                Map.of("A-1", -1L),
+                Map.of("A-1", 6001L),
+                Map.of(" ", 1L),
+                Map.of("A", 1L, "A ", 1L),
+                Map.of("A", Long.MAX_VALUE, "B", Long.MAX_VALUE))) {
+            state(line, bad).expectStatus().isBadRequest();
+        }
+        for (String bad : List.of(
+                "{}",
+                "{'shares': [null]}",
+                "{'references': [null]}",
+                "{'account': '" + merchant + "/w', 'shares': []}")) {
+            post(OPS, "/v1/statement-lines/" + values(line, "lineId") + "/shares", bad)
+                    .expectStatus()
+                    .isBadRequest();
+            post(OPS, "/v1/invoice-searches", bad).expectStatus().isBadRequest();
+        }
+
+        assertThat(values(
+                        json(decide(line, "{'action': 'PAY_OUT', 'account': '" + merchant + "/t'}")),
+                        "status",
+                        "refusal"))
+                .isEqualTo("409 MAY_POST_TWICE");
+    }
+
+    private String received(String reference) {
+        return values(
+                row(
+                        json(post(OPS, "/v1/invoice-searches", "{'references': ['" + reference + "']}"))
+                                .path("invoices"),
+                        "merchantId",
+                        merchant),
+                "received",
+                "price");
+    }
+}
