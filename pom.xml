@@ -468,7 +468,7 @@
                             <arg>-J-XX:-BytecodeVerificationRemote</arg>
                         </compilerArgs>
                         <annotationProcessorPaths>
-                            <!-- Describes the properties of a module, for IDEs and docs/configuration.md. -->
+                            <!-- Describes the properties of a module, for IDEs and docs/reference/configuration.md. -->
                             <path>
                                 <groupId>org.springframework.boot</groupId>
                                 <artifactId>spring-boot-configuration-processor</artifactId>

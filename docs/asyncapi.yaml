@@ -6,8 +6,8 @@ info:
   description: >-
     The events of the payment saga. Every record's key is the order id (the parked event's, or
     merchantId/outTradeNo, where there is no order); its value is Avro in Confluent's wire format; its headers
-    are CloudEvents 1.0 in binary mode. docs/choreography.md shows what each service does with each event.
-    order.requests also accepts plain JSON without key or headers: see docs/events.md.
+    are CloudEvents 1.0 in binary mode. docs/reference/choreography.md shows what each service does with each event.
+    order.requests also accepts plain JSON without key or headers: see docs/integrate/events.md.
 defaultContentType: application/avro
 servers:
   local:

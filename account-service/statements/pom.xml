@@ -38,7 +38,7 @@
 
     <profiles>
         <profile>
-            <!-- -Pfuzz: adds Jazzer to the test class path; see docs/development.md. -->
+            <!-- -Pfuzz: adds Jazzer to the test class path; see docs/contribute/development.md. -->
             <id>fuzz</id>
             <dependencies>
                 <dependency>

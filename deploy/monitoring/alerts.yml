@@ -6,7 +6,7 @@ groups:
         expr: max by (service, state) (paysaga_saga_stuck{state!="PROCESSING"}) > 0
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#sagastuck
+          runbook: docs/operate/runbook.md#sagastuck
           summary: "{{ $value }} orders are stuck in {{ $labels.state }}"
 
       - alert: WorkOrdersOpen
@@ -14,7 +14,7 @@ groups:
         for: 10m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#workordersopen
+          runbook: docs/operate/runbook.md#workordersopen
           summary: "{{ $labels.service }} has {{ $value }} open work orders"
 
       - alert: OutboxLags
@@ -22,7 +22,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#outboxlags
+          runbook: docs/operate/runbook.md#outboxlags
           summary: "The relay of {{ $labels.service }} is {{ $value }} s behind"
 
       - alert: RelayWithoutLeader
@@ -37,7 +37,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#relaywithoutleader
+          runbook: docs/operate/runbook.md#relaywithoutleader
           summary: "No replica of {{ $labels.service }} relays its outbox"
 
       - alert: SlotRetainsTooMuch
@@ -45,28 +45,28 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#slotretainstoomuch
+          runbook: docs/operate/runbook.md#slotretainstoomuch
           summary: "The replication slot of {{ $labels.service }} keeps {{ $value }} bytes of the write-ahead log"
 
       - alert: EventsParked
         expr: sum by (service) (increase(paysaga_inbox_events_total{outcome="parked"}[10m])) > 0
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#eventsparked
+          runbook: docs/operate/runbook.md#eventsparked
           summary: "{{ $labels.service }} could not handle {{ $value }} events"
 
       - alert: EventsLost
         expr: max by (service) (paysaga_gaps_reported) > 0
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#eventslost
+          runbook: docs/operate/runbook.md#eventslost
           summary: "Kafka has lost events that {{ $labels.service }} had not read, and they were not published again"
 
       - alert: LaneStuck
         expr: max by (service, lane) (paysaga_lane_stuck_seconds) > 60
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#lanestuck
+          runbook: docs/operate/runbook.md#lanestuck
           summary: "The {{ $labels.lane }} lane of {{ $labels.service }} has made no progress for {{ $value }} s"
 
       - alert: WebhooksLate
@@ -74,35 +74,35 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#webhookslate
+          runbook: docs/operate/runbook.md#webhookslate
           summary: "A webhook that could be sent has been due for {{ $value }} s"
 
       - alert: ProviderCallUnknown
         expr: max(paysaga_provider_oldest_call_seconds) > 900
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#providercallunknown
+          runbook: docs/operate/runbook.md#providercallunknown
           summary: "A call to a card provider has had no known outcome for {{ $value }} s"
 
       - alert: ProviderKeyRejected
         expr: max(paysaga_provider_keys_rejected) > 0
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#providerkeyrejected
+          runbook: docs/operate/runbook.md#providerkeyrejected
           summary: "The API keys of {{ $value }} provider accounts are rejected"
 
       - alert: ProviderRefusesPages
         expr: max(paysaga_provider_accounts_refusing) > 0
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#providerrefusespages
+          runbook: docs/operate/runbook.md#providerrefusespages
           summary: "{{ $value }} provider accounts cannot charge, or their payment pages keep being refused"
 
       - alert: ProviderChangesStale
         expr: max(paysaga_provider_changes_age_seconds) > 3600
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#providerchangesstale
+          runbook: docs/operate/runbook.md#providerchangesstale
           summary: "A card provider's changes have not been listed for {{ $value }} s"
 
       - alert: CashUnexplained
@@ -110,14 +110,14 @@ groups:
         for: 30m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#cashunexplained
+          runbook: docs/operate/runbook.md#cashunexplained
           summary: "{{ $value }} statement sources have an unexplained difference"
 
       - alert: StatementMissing
         expr: max(paysaga_settlement_statements_missing) > 0
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#statementmissing
+          runbook: docs/operate/runbook.md#statementmissing
           summary: "{{ $value }} statement sources have had no new balance for 5 days"
 
       - alert: TransfersNotSettled
@@ -125,21 +125,21 @@ groups:
         for: 30m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#transfersnotsettled
+          runbook: docs/operate/runbook.md#transfersnotsettled
           summary: "{{ $value }} transfers are in no statement after 7 days"
 
       - alert: BooksDiffer
         expr: max(paysaga_reconciliation_differences) > 0
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#booksdiffer
+          runbook: docs/operate/runbook.md#booksdiffer
           summary: "Reconciliation found {{ $value }} differences"
 
       - alert: BooksNotCompared
         expr: min(paysaga_reconciliation_age_seconds) > 1800
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#booksnotcompared
+          runbook: docs/operate/runbook.md#booksnotcompared
           summary: "No reconciliation has been done for {{ $value }} s"
 
       - alert: CheckStalled
@@ -150,7 +150,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#checkstalled
+          runbook: docs/operate/runbook.md#checkstalled
           summary: "Reconciliation has not checked {{ $labels.check }} for more than half an hour, or the console is down"
 
       - alert: SumsNotChecked
@@ -158,7 +158,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#sumsnotchecked
+          runbook: docs/operate/runbook.md#sumsnotchecked
           summary: "{{ $labels.service }} has not checked its kept sums against all rows for {{ $value }} s"
 
       - alert: GaugesStale
@@ -166,7 +166,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          runbook: docs/runbook.md#gaugesstale
+          runbook: docs/operate/runbook.md#gaugesstale
           summary: "{{ $labels.service }} has not refreshed its gauges of {{ $labels.gauges }} for {{ $value }} s"
 
       - alert: RecoveryWaits
@@ -174,5 +174,5 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          runbook: docs/runbook.md#recoverywaits
+          runbook: docs/operate/runbook.md#recoverywaits
           summary: "{{ $labels.service }} refuses requests until it has recovered from a database failover or restore"

@@ -1,4 +1,4 @@
-# Turns docker-compose.yml into an installation on one server: see docs/server.md.
+# Turns docker-compose.yml into an installation on one server: see docs/operate/server.md.
 # Use it through ./paysaga, which supplies the settings of .paysaga/server.env and the variables that are required here.
 #
 # The memory limits of the running containers add up to 3.5 GiB.

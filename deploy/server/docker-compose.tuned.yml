@@ -1,4 +1,4 @@
-# Gives the services and the broker of docker-compose.server.yml the JVM's optimizing compiler: see docs/performance.md.
+# Gives the services and the broker of docker-compose.server.yml the JVM's optimizing compiler: see docs/operate/performance.md.
 # The memory limits of the running containers then add up to 5.5 GiB.
 
 x-service: &service

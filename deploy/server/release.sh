@@ -39,7 +39,7 @@ install_release() {
     local copy=$last_start.new
     copy_checkout "$copy" || return $?
     [ "$(host_mebibytes)" -lt 7300 ] || touch "$copy/large-host"
-    ! is_tuned "$copy" || say 'Using the optimizing compiler, which needs more memory. See "Memory and speed" in docs/server.md.'
+    ! is_tuned "$copy" || say 'Using the optimizing compiler, which needs more memory. See "Memory and speed" in docs/operate/server.md.'
     install_images && install_files "$copy"
 }
 

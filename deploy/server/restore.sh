@@ -100,5 +100,5 @@ restore() {
             "If this release cannot start, check out one that works, and run: ./paysaga upgrade"
     start || fail "The data is restored, but not all containers have started. Repair the cause, and run: ./paysaga up" \
         "If this release cannot start, check out one that works, and run: ./paysaga upgrade"
-    say "Paysaga is running at $(public_url). Sign in, and work through the work orders: see docs/restore.md."
+    say "Paysaga is running at $(public_url). Sign in, and work through the work orders: see docs/operate/restore.md."
 }

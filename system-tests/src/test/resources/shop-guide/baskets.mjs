@@ -1,4 +1,4 @@
-// The shop's database for docs/shop.md, in memory. One queue stands for the row locks.
+// The shop's database for docs/integrate/shop.md, in memory. One queue stands for the row locks.
 export const baskets = new Map();
 
 let queue = Promise.resolve();

@@ -1,4 +1,4 @@
-// A shop and its customers, on the code of docs/shop.md.
+// A shop and its customers, on the code of docs/integrate/shop.md.
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { createServer } from 'node:http';

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
-/** Creates, approves and revokes API keys under the money rule of docs/access.md. */
+/** Creates, approves and revokes API keys under the money rule of docs/operate/access.md. */
 @Component
 public final class ApiKeyService {
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** Baskets and card orders over HTTP and in the database, with the examples of docs/orders.md. */
+/** Baskets and card orders over HTTP and in the database, with the examples of docs/integrate/orders.md. */
 class CardOrdersIT extends OrderTestBase {
 
     private static final long TOTAL = 1_590;
@@ -397,7 +397,7 @@ class CardOrdersIT extends OrderTestBase {
     }
 
     static String example(int index) throws IOException {
-        return Files.readString(Path.of("../docs/orders.md"))
+        return Files.readString(Path.of("../docs/integrate/orders.md"))
                 .split("```json\n")[index + 1]
                 .split("```")[0];
     }

@@ -12,7 +12,7 @@ import org.apache.avro.SchemaFormatter;
 
 /**
  * Writes {@code docs/asyncapi.yaml}: topics and events as AsyncAPI 3.0.0, for code generators and catalogues. The consumers are taken from
- * the lists of handlers, as in {@code docs/choreography.md}.
+ * the lists of handlers, as in {@code docs/reference/choreography.md}.
  */
 public final class AsyncApiDocument {
 
@@ -39,8 +39,8 @@ public final class AsyncApiDocument {
               description: >-
                 The events of the payment saga. Every record's key is the order id (the parked event's, or
                 merchantId/outTradeNo, where there is no order); its value is Avro in Confluent's wire format; its headers
-                are CloudEvents 1.0 in binary mode. docs/choreography.md shows what each service does with each event.
-                order.requests also accepts plain JSON without key or headers: see docs/events.md.
+                are CloudEvents 1.0 in binary mode. docs/reference/choreography.md shows what each service does with each event.
+                order.requests also accepts plain JSON without key or headers: see docs/integrate/events.md.
             defaultContentType: application/avro
             servers:
               local:

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 
-/** Writes {@code docs/choreography.md} from the decisions of the services: which service does what with which event. */
+/** Writes {@code docs/reference/choreography.md} from the decisions of the services: which service does what with which event. */
 public final class ChoreographyDocument {
 
     private static final PaymentWorld ONE = PaymentWorld.ofOneOrder();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges each refund that Paysaga sends or refuses, and each debt that staff settle, by the payer's {@link Entitlement} at that moment.
- * Every step gets a verdict. The exceptions are those that docs/failed-refunds.md lists as limits, and each needs an open question.
+ * Every step gets a verdict. The exceptions are those that docs/integrate/failed-refunds.md lists as limits, and each needs an open question.
  */
 final class RefundVerdicts {
 

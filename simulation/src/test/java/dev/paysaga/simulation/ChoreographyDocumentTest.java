@@ -7,6 +7,6 @@ class ChoreographyDocumentTest {
 
     @Test
     void the_document_is_current() {
-        GeneratedDocument.verify("docs/choreography.md", ChoreographyDocument.text());
+        GeneratedDocument.verify("docs/reference/choreography.md", ChoreographyDocument.text());
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/safeguards.md}: what goes wrong without each safeguard. */
+/** Writes {@code docs/reference/safeguards.md}: what goes wrong without each safeguard. */
 final class SafeguardsDocument {
 
     private SafeguardsDocument() {}

@@ -7,6 +7,6 @@ class SafeguardsDocumentTest {
 
     @Test
     void the_committed_table_says_what_was_found() {
-        GeneratedDocument.verify("docs/safeguards.md", SafeguardsDocument.text(SafeguardsTest.withoutEach()));
+        GeneratedDocument.verify("docs/reference/safeguards.md", SafeguardsDocument.text(SafeguardsTest.withoutEach()));
     }
 }

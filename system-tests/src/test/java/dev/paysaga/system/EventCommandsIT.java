@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** {@code tail} and {@code publish}, with the examples of docs/events.md. */
+/** {@code tail} and {@code publish}, with the examples of docs/integrate/events.md. */
 @OnSharedStack
 class EventCommandsIT {
 
@@ -35,7 +35,7 @@ class EventCommandsIT {
         shop.place("K-8", "EUR", lines, "MANUAL");
         shop.pay(TestCard.PAYS);
         shop.awaitStatus("AUTHORIZED");
-        List<String> requests = Files.readAllLines(Repository.ROOT.resolve("docs/events.md")).stream()
+        List<String> requests = Files.readAllLines(Repository.ROOT.resolve("docs/integrate/events.md")).stream()
                 .filter(line -> line.startsWith("{\"type\""))
                 .map(line -> line.replace("acme", shop.merchant.id()))
                 .toList();

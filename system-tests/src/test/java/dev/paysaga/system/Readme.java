@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs the {@code ./paysaga} commands of the README and docs/commands.md as printed, from the repository's root. */
+/** Runs the {@code ./paysaga} commands of the README and docs/operate/commands.md as printed, from the repository's root. */
 final class Readme {
 
     /** At the start of a line, up to an explanation or a comment. */
@@ -24,7 +24,7 @@ final class Readme {
 
     /** The arguments of each command, in the order of the pages. */
     static List<List<String>> commands() throws IOException {
-        return Stream.concat(commandsOf("README.md"), commandsOf("docs/commands.md"))
+        return Stream.concat(commandsOf("README.md"), commandsOf("docs/operate/commands.md"))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ class ReadmeIT {
                 .filter(command -> !SLOW.contains(command.getFirst()))
                 .toList();
         assertThat(quick).as("the sample order").anyMatch(command -> command.contains("publish"));
-        assertThat(quick).as("docs/commands.md").anyMatch(command -> command.contains("hooks"));
+        assertThat(quick).as("docs/operate/commands.md").anyMatch(command -> command.contains("hooks"));
         return quick;
     }
 

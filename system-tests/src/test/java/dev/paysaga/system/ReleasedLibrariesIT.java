@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/add-a-service.md outside the checkout, with the released libraries only. */
+/** Follows docs/starter/add-a-service.md outside the checkout, with the released libraries only. */
 @Tag("starter")
 class ReleasedLibrariesIT {
 

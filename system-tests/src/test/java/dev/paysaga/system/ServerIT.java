@@ -72,7 +72,7 @@ final class ServerIT {
     @Order(1)
     void the_guide_leads_from_an_empty_server_to_a_paid_order() throws IOException {
         var commands = new ArrayDeque<>(Pattern.compile("(?s)```sh\n(.*?)\n```")
-                .matcher(Files.readString(Repository.ROOT.resolve("docs/server.md")))
+                .matcher(Files.readString(Repository.ROOT.resolve("docs/operate/server.md")))
                 .results()
                 .map(block -> block.group(1)
                         .replace("https://pay.example.com", "https://" + SERVER.host)

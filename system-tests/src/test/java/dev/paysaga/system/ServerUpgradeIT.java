@@ -39,7 +39,7 @@ final class ServerUpgradeIT {
 
     static final Duration WAIT = Duration.ofMinutes(5);
 
-    /** The promise of docs/server.md. */
+    /** The promise of docs/operate/server.md. */
     static final Duration NOTICED_WITHIN = Duration.ofMinutes(2);
 
     private static final String IN_A_VOLUME = "RESTIC_REPOSITORY=storage.localhost/bucket/paysaga";

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.Awaitility;
 
-/** Runs the commands of docs/add-a-service.md. The service is generated into a folder of the test, and gets free ports. */
+/** Runs the commands of docs/starter/add-a-service.md. The service is generated into a folder of the test, and gets free ports. */
 final class ServiceGuide implements AutoCloseable {
 
     static final String PROJECT = "paysaga-guide-shipping";
@@ -42,7 +42,7 @@ final class ServiceGuide implements AutoCloseable {
 
     /** Runs the commands below a heading, and returns their output. */
     String follow(String heading) throws IOException {
-        String section = Stream.of(Files.readString(Repository.ROOT.resolve("docs/add-a-service.md"))
+        String section = Stream.of(Files.readString(Repository.ROOT.resolve("docs/starter/add-a-service.md"))
                         .split("\n## ", -1))
                 .filter(text -> text.lines().findFirst().orElseThrow().contains(heading))
                 .findFirst()

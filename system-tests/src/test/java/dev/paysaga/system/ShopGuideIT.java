@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the code of docs/shop.md as it stands there, with a key that has only the order scopes. */
+/** Runs the code of docs/integrate/shop.md as it stands there, with a key that has only the order scopes. */
 @OnSharedStack
 class ShopGuideIT {
 
-    private static final Path GUIDE = Repository.ROOT.resolve("docs/shop.md");
+    private static final Path GUIDE = Repository.ROOT.resolve("docs/integrate/shop.md");
     private static final Path SHOP = Path.of("src/test/resources/shop-guide");
 
     @Test

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs the commands of docs/tutorial.md in one shell, and compares their output with the page. */
+/** Runs the commands of docs/learn/tutorial.md in one shell, and compares their output with the page. */
 @OnSharedStack
 class TutorialIT {
 
@@ -24,7 +24,7 @@ class TutorialIT {
     @Test
     void the_commands_print_what_the_tutorial_shows() throws IOException {
         assumeTrue(SharedStack.PAYSAGA.program("jq", "--version").code() == 0, "jq is not installed");
-        List<MatchResult> steps = STEP.matcher(Files.readString(Repository.ROOT.resolve("docs/tutorial.md")))
+        List<MatchResult> steps = STEP.matcher(Files.readString(Repository.ROOT.resolve("docs/learn/tutorial.md")))
                 .results()
                 .toList();
         String script = steps.stream()

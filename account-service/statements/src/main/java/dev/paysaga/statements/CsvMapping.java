@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How to read the CSV export of a bank or provider. docs/statements.md describes the JSON members. */
+/** How to read the CSV export of a bank or provider. docs/finance/statements.md describes the JSON members. */
 public final class CsvMapping {
 
     public static final int MAX_BYTES = 64 * 1024;

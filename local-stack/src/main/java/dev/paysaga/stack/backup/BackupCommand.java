@@ -65,7 +65,7 @@ public final class BackupCommand extends PaysagaCommand {
         }
         PaymentSystem system = system();
         if (!system.ports().onServer()) {
-            throw new StackFailure("Backups need a server installation: see docs/server.md.");
+            throw new StackFailure("Backups need a server installation: see docs/operate/server.md.");
         }
         if (every == null) {
             return backUp(system) ? 0 : 1;

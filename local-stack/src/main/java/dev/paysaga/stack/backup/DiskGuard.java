@@ -23,7 +23,7 @@ record DiskGuard(LongSupplier free) {
 
     private static final long MEASURE_EVERY_MILLIS = 100;
 
-    private static final String ADVICE = " Free some space: see \"When the disk fills\" in docs/server.md.";
+    private static final String ADVICE = " Free some space: see \"When the disk fills\" in docs/operate/server.md.";
 
     interface Work<T> {
         T run() throws IOException, InterruptedException, SQLException;

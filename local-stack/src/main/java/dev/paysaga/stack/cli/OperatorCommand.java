@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command that acts in an operator's name, and can end as a proposal. See docs/access.md. */
+/** A command that acts in an operator's name, and can end as a proposal. See docs/operate/access.md. */
 public abstract class OperatorCommand extends ServiceCommand {
 
     @Option(

@@ -25,7 +25,7 @@ public final class ProofText {
         out.println();
         long unmatched = proof.path("unmatchedLines").asLong();
         if (proof.path("sources").isEmpty()) {
-            out.println("NOT PROVEN: there are no sources. See docs/settlement.md.");
+            out.println("NOT PROVEN: there are no sources. See docs/finance/settlement.md.");
         } else if (!isCleared(proof)) {
             out.println("NOT PROVEN: see the lines marked with !");
         } else if (unmatched > 0 && undecided(proof) > 0) {

@@ -90,7 +90,7 @@ final class StatementsReadCommand extends PaysagaCommand {
             return files.stream().flatMap(each -> each.statements().stream()).toList();
         } catch (StatementException e) {
             String hint = e.reason() == StatementException.Reason.MAPPING_NEEDED
-                    ? ". Pass --mapping or create " + beside + "; see docs/statements.md."
+                    ? ". Pass --mapping or create " + beside + "; see docs/finance/statements.md."
                     : "";
             throw new StackFailure(file + ": " + e.getMessage() + hint, e);
         } catch (IOException e) {

@@ -39,7 +39,7 @@ public final class KeysCommand extends PaysagaCommand {
             super("order", "the internal URL of order-service");
         }
 
-        /** The holder of the signing key needs no second operator: see docs/access.md. */
+        /** The holder of the signing key needs no second operator: see docs/operate/access.md. */
         @Override
         protected final OperatorClient localClient(String name) {
             return OperatorClient.of(system(), name, List.of("ops", "ops:admin"));

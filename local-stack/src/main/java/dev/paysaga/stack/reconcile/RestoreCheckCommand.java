@@ -45,7 +45,7 @@ public final class RestoreCheckCommand extends PaysagaCommand {
                         : "  " + missing.size()
                                 + " missing. Orders show only the minimum; compare with the merchants' own records");
         Terminal.OUT.println(
-                "  data that no event contains, and the next steps: docs/runbook.md, \"A database was restored from a backup\"");
+                "  data that no event contains, and the next steps: docs/operate/runbook.md, \"A database was restored from a backup\"");
         return missing.isEmpty() ? 0 : 1;
     }
 }

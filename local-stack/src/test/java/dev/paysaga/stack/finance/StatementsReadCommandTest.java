@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Runs the example of docs/statements.md. */
+/** Runs the example of docs/finance/statements.md. */
 class StatementsReadCommandTest {
 
     @TempDir
@@ -33,7 +33,7 @@ class StatementsReadCommandTest {
     @BeforeEach
     void writeExample() throws IOException {
         blocks = Pattern.compile("(?s)```\\w+\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/statements.md")))
+                .matcher(Files.readString(Path.of("../docs/finance/statements.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The receivers of docs/webhooks.md run as they stand there, and accept what is sent. */
+/** The receivers of docs/integrate/webhooks.md run as they stand there, and accept what is sent. */
 class DocumentedReceiversIT {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
@@ -118,7 +118,7 @@ class DocumentedReceiversIT {
 
     private static String code(String language) throws IOException {
         Matcher block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/webhooks.md")));
+                .matcher(Files.readString(Path.of("../docs/integrate/webhooks.md")));
         assertThat(block.find()).isTrue();
         return block.group(1);
     }

@@ -244,7 +244,7 @@ class OrderApiContractIT {
     }
 
     private static String guide() throws Exception {
-        return Files.readString(Path.of("../docs/http.md"));
+        return Files.readString(Path.of("../docs/integrate/http.md"));
     }
 
     private String order() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The client of docs/http.md behind a gateway, which answers the first attempt; the service answers the second. */
+/** The client of docs/integrate/http.md behind a gateway, which answers the first attempt; the service answers the second. */
 final class RetrySafeClientTest {
 
     private final AtomicInteger attempts = new AtomicInteger();

@@ -11,7 +11,7 @@ import org.springframework.core.env.Environment;
 /**
  * Properties of every service on the starter.
  *
- * <p>The {@code @param} tags here are the descriptions that IDEs and {@code docs/configuration.md} show.
+ * <p>The {@code @param} tags here are the descriptions that IDEs and {@code docs/reference/configuration.md} show.
  *
  * @param serviceName Name of the service in event ids, consumer groups and metrics; spring.application.name by default. Never
  *     change it once events exist, as event ids derive from it.

@@ -16,7 +16,7 @@ public final class GeneratedDocument {
     /**
      * Compares the committed file with its present text, or writes it.
      *
-     * @param path from the root of the repository, such as {@code docs/events.md}
+     * @param path from the root of the repository, such as {@code docs/integrate/events.md}
      * @param text what the code generates now
      * @throws AssertionError if the file is stale or missing; the message names it and the command that writes it
      */

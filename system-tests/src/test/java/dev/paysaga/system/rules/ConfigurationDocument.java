@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes {@code docs/configuration.md} from the metadata that Spring Boot's annotation processor makes of the
+ * Writes {@code docs/reference/configuration.md} from the metadata that Spring Boot's annotation processor makes of the
  * {@code @ConfigurationProperties} records.
  */
 final class ConfigurationDocument {
@@ -33,7 +33,7 @@ final class ConfigurationDocument {
                 Set a property on the command line (`--saga.web.max-body=1MB`), in the environment (`SAGA_WEB_MAXBODY=1MB`) or in
                 `application.yml`. Durations: `500ms`, `30s`, `15m`, `3d`. Sizes: `256KB`, `1MB`.
 
-                Generated from the code ([how](development.md#refresh-generated-documents)).
+                Generated from the code ([how](../contribute/development.md#refresh-generated-documents)).
                 """);
         var groups = new TreeMap<String, TreeMap<String, JsonNode>>();
         for (JsonNode property : properties()) {

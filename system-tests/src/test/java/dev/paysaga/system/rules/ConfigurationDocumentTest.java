@@ -10,7 +10,7 @@ final class ConfigurationDocumentTest {
 
     @Test
     void the_committed_page_has_every_property_of_today() throws IOException {
-        GeneratedDocument.verify("docs/configuration.md", ConfigurationDocument.text());
+        GeneratedDocument.verify("docs/reference/configuration.md", ConfigurationDocument.text());
     }
 
     @Test

@@ -72,7 +72,7 @@ final class DocumentsTest {
 
     @Test
     void each_metric_is_documented() throws IOException {
-        String explained = Files.readString(DOCS.resolve("metrics.md"));
+        String explained = Files.readString(DOCS.resolve("reference/metrics.md"));
 
         assertThat(PublicNames.metrics())
                 .filteredOn(line -> !line.contains("{"))
@@ -82,7 +82,7 @@ final class DocumentsTest {
 
     @Test
     void each_alert_has_an_entry_with_its_name_in_the_runbook() throws IOException {
-        Set<String> entries = anchors(DOCS.resolve("runbook.md"));
+        Set<String> entries = anchors(DOCS.resolve("operate/runbook.md"));
         List<String> alerts = ALERT.matcher(Files.readString(HOME.resolve("deploy/monitoring/alerts.yml")))
                 .results()
                 .map(alert -> alert.group(1).toLowerCase(java.util.Locale.ROOT))

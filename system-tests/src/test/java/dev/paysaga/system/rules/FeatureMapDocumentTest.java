@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Draws the feature map in the architecture page. */
 final class FeatureMapDocumentTest {
 
-    private static final String PAGE = "docs/architecture.md";
+    private static final String PAGE = "docs/learn/architecture.md";
     private static final String START = "<!-- generated: features -->\n";
     private static final String END = "<!-- end: features -->";
 

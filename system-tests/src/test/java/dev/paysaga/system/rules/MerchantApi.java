@@ -69,7 +69,7 @@ final class MerchantApi {
         List<Operation> forwarded = operations.stream()
                 .filter(operation -> !operation.service().equals("order") && operation.isForMerchants())
                 .toList();
-        return "# Generated from docs/openapi: see docs/development.md. Routes of \"operators\" are not forwarded.\n"
+        return "# Generated from docs/openapi: see docs/contribute/development.md. Routes of \"operators\" are not forwarded.\n"
                 + operations.stream()
                         .filter(operation -> forwarded.stream().anyMatch(other -> overlaps(other, operation)))
                         .map(operation ->

@@ -23,7 +23,7 @@ final class VersionTest {
     @ValueSource(
             strings = {
                 "docker-compose.yml",
-                "docs/add-a-service.md",
+                "docs/starter/add-a-service.md",
                 "docker-compose.replicas.yml",
                 "k8s",
                 "docs",

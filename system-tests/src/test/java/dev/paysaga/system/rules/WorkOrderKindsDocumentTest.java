@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class WorkOrderKindsDocumentTest {
 
-    private static final String PAGE = "docs/ops-api.md";
+    private static final String PAGE = "docs/reference/ops-api.md";
     private static final String START = "<!-- Generated from WorkOrderKind by WorkOrderKindsDocumentTest. -->\n";
     private static final String END = "<!-- End of the generated table. -->\n";
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides about the events of a card order. Pure, like {@link Reactions}. These reactions only plan calls: {@link CardCalls} decides
- * about sending them, and {@link CardSnapshots} about their effect. The states are drawn in docs/cards.md.
+ * about sending them, and {@link CardSnapshots} about their effect. The states are drawn in docs/integrate/cards.md.
  */
 public final class CardReactions {
 

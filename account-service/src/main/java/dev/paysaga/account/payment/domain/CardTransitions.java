@@ -16,7 +16,7 @@ import static dev.paysaga.account.payment.domain.Payment.Status.UNSEEN;
 import dev.paysaga.account.payment.domain.Payment.Status;
 import java.util.List;
 
-/** Every change of status that a card payment can make. {@link CardChange} refuses others, and docs/cards.md draws these. */
+/** Every change of status that a card payment can make. {@link CardChange} refuses others, and docs/integrate/cards.md draws these. */
 final class CardTransitions {
 
     record Transition(Status from, Status to, String cause) {}

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class CardTransitionsTest {
 
-    private static final String PAGE = "docs/cards.md";
+    private static final String PAGE = "docs/integrate/cards.md";
 
     @Test
     void the_guide_draws_the_table() throws IOException {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The diff that opens docs/starter.md is the whole difference between the two applications. */
+/** The diff that opens docs/starter/starter.md is the whole difference between the two applications. */
 @Tag("starter")
 final class DocumentedDiffTest {
     /** Hunks by file name. */
@@ -22,7 +22,7 @@ final class DocumentedDiffTest {
 
     DocumentedDiffTest() throws IOException {
         String firstBlock =
-                Files.readString(Path.of("../../../docs/starter.md")).split("```")[1];
+                Files.readString(Path.of("../../../docs/starter/starter.md")).split("```")[1];
         Stream.of(firstBlock.split("(?m)^--- "))
                 .skip(1)
                 .map(file -> file.split("\n", 2))

@@ -50,7 +50,7 @@ public final class ServiceRules {
             boolean sameMachine) {}
 
     public static Finding slot(String service, @Nullable Slot slot) {
-        String advice = ". See ./paysaga logs " + service + ", and OutboxLags in docs/runbook.md.";
+        String advice = ". See ./paysaga logs " + service + ", and OutboxLags in docs/operate/runbook.md.";
         if (slot == null || "lost".equals(slot.walStatus()) || !slot.active()) {
             String state = slot == null ? "missing" : "lost".equals(slot.walStatus()) ? "lost" : "not in use";
             return failure("The slot of " + service + " is " + state + ", so its events are not published" + advice);
@@ -71,7 +71,7 @@ public final class ServiceRules {
                 .toList();
         var found = new ArrayList<Finding>();
         if (active.isEmpty()) {
-            found.add(warning("No provider account, so no card payments. Connect one as in docs/cards.md."));
+            found.add(warning("No provider account, so no card payments. Connect one as in docs/integrate/cards.md."));
         }
         for (JsonNode account : active) {
             String merchant = account.path("merchantId").asText() + ": ";
@@ -104,7 +104,7 @@ public final class ServiceRules {
                                 + endpoint + ", with the stored secret."));
             }
             if (!live) {
-                found.add(warning(merchant + "Test mode, so no real money moves. To go live, see docs/go-live.md."));
+                found.add(warning(merchant + "Test mode, so no real money moves. To go live, see docs/operate/go-live.md."));
             }
         }
         return Finding.orOk(found, "No key was rejected, and callbacks are set up.");
@@ -150,7 +150,7 @@ public final class ServiceRules {
                 ? List.of(
                         state,
                         warning("Backups are on this machine, and would be lost with it."
-                                + " Store them elsewhere, as in docs/backup.md."))
+                                + " Store them elsewhere, as in docs/operate/backup.md."))
                 : List.of(state);
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The machine's PgBouncer in transaction mode, in front of all primaries. Its settings are those of docs/production.md. */
+/** The machine's PgBouncer in transaction mode, in front of all primaries. Its settings are those of docs/operate/production.md. */
 final class PoolerProcess implements StackProcess {
 
     static final String NAME = "pooler";

@@ -54,7 +54,7 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
     }
 
     /**
-     * Whether an item was made good twice, other than in the cases under "Limits" in docs/failed-refunds.md. Paysaga cannot stop a retry in
+     * Whether an item was made good twice, other than in the cases under "Limits" in docs/integrate/failed-refunds.md. Paysaga cannot stop a retry in
      * the dashboard, but it must stop what is requested or decided after one.
      */
     private boolean hasStoppableDuplicate() {
