@@ -1,5 +1,7 @@
 package dev.paysaga.system;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs the commands of docs/learn/tutorial.md in one shell, and compares their output with the page. */
+/** Runs the commands of a page in docs/learn in one shell, and compares their output with the page. */
 @OnSharedStack
 class TutorialIT {
 
@@ -21,10 +23,11 @@ class TutorialIT {
 
     private static final String END_OF_STEP = "end-of-step";
 
-    @Test
-    void the_commands_print_what_the_tutorial_shows() throws IOException {
+    @ParameterizedTest
+@CsvSource({"tutorial.md, 6", "tour.md, 4"})
+void the_commands_print_what_the_page_shows(String page, int leastOutputs) throws IOException {
         assumeTrue(SharedStack.PAYSAGA.program("jq", "--version").code() == 0, "jq is not installed");
-        List<MatchResult> steps = STEP.matcher(Files.readString(Repository.ROOT.resolve("docs/learn/tutorial.md")))
+        List<MatchResult> steps = STEP.matcher(Files.readString(Repository.ROOT.resolve("docs/learn/" + page)))
                 .results()
                 .toList();
         String script = steps.stream()
@@ -36,7 +39,7 @@ class TutorialIT {
 
         System.out.println(result.output());
         assertThat(result.code()).as(result.output()).isZero();
-        assertThat(steps).filteredOn(step -> step.group(2) != null).hasSizeGreaterThan(5);
+        assertThat(steps).filteredOn(step -> step.group(2) != null).hasSizeGreaterThanOrEqualTo(leastOutputs);
         String[] outputs = result.output().replace("\r", "").split(END_OF_STEP + "\n", -1);
         for (int i = 0; i < steps.size(); i++) {
             if (steps.get(i).group(2) != null) {

@@ -38,7 +38,7 @@ final class FeatureMapDocumentTest {
         text.append("```\n\n| `%s.` | purpose |".formatted(map.rootPackage()));
         text.append(hasTables ? " tables |\n| --- | --- | --- |\n" : "\n| --- | --- |\n");
         String folder =
-                "../%s/src/main/java/%s".formatted(module, map.rootPackage().replace('.', '/'));
+                "../../%s/src/main/java/%s".formatted(module, map.rootPackage().replace('.', '/'));
         for (String name : usersFirst) {
             Feature feature = map.features().get(name);
             text.append("| [%s](%s/%s) | %s |".formatted(name, folder, name, feature.summary()));

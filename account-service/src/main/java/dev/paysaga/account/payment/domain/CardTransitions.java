@@ -43,7 +43,7 @@ final class CardTransitions {
             new Transition(CAPTURING, CAPTURED, "captured"),
             new Transition(CAPTURING, REVERSED, "voided or expired"),
             new Transition(CAPTURED, REFUNDING, "refund pending"),
-            new Transition(CAPTURED, REFUNDED, "paid elsewhere"),
+            new Transition(CAPTURED, REFUNDED, "manual refund"),
             new Transition(REFUNDING, CAPTURED, "partial or failed refund"),
             new Transition(REFUNDING, REFUNDED, "refunded in full"),
             new Transition(REFUNDED, REFUNDING, "another refund pending"),
