@@ -154,7 +154,7 @@ final class CardTurns {
                     step.decide((payment, locked) -> CardCalls.beforeSnapshot(payment, locked, rules(step)));
                     step.decide((payment, locked) -> CardCalls.review(payment, locked, rules(step)));
                     step.decide((payment, locked) -> CardCalls.atClosedAccount(
-                            payment, locked, step.held().now()));
+                            payment, locked, step.held().now(), properties.debitRefundDelay()));
                     return step.finish(retry());
                 });
             }

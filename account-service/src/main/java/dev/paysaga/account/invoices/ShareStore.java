@@ -26,7 +26,7 @@ public final class ShareStore {
     /** The shares {@code s} that reports show, with their assignments {@code a}. A note that no order has as its reference may be a remark. */
     public static final String REPORTED =
             """
-            line_shares s join line_assignments a on a.work_order_id = s.work_order_id and a.assigned_at is not null
+            line_shares s join line_assignments a on a.work_order_id = s.work_order_id and a.assigned_at is not null and s.amount <> 0
              and (a.basis = %s or (select true from payment_references r where %s limit 1))
             """.formatted(text(Shares.Basis.STATED), InvoiceStore.HAS_REFERENCE.formatted("s.reference"));
 
@@ -38,9 +38,9 @@ public final class ShareStore {
                 assigned_at = excluded.assigned_at, migrated = false
             """;
 
-    /** A concurrent payment cannot see a first share, and so requests no check. The later checks cover it. */
+    /** A former share stays as 0, so that a mark that relied on it is reported. A concurrent payment cannot see a first share, and so requests no check. The later checks cover it. */
     private static final String CLEAR = """
-            with former as (delete from line_shares where work_order_id = ? returning reference)
+            with former as (update line_shares set amount = 0 where work_order_id = ? returning reference)
             insert into invoice_checks (reference, due_at)
             select reference, clock_timestamp() + delay
             from (select reference from former union select unnest(?::text[])) r, unnest('{0s, 30s, 1h}'::interval[]) delay
@@ -60,7 +60,7 @@ public final class ShareStore {
     /** A line has a second entry once its reversed import is taken back. */
     public List<Stored> ofLine(UUID lineId) {
         return jdbc.sql("""
-                select a.*, array(select array[s.reference, s.amount::text] from line_shares s where s.work_order_id = a.work_order_id) as shares
+                select a.*, array(select array[s.reference, s.amount::text] from line_shares s where s.work_order_id = a.work_order_id and s.amount <> 0) as shares
                 from line_assignments a where line_id = ?
                 """)
                 .param(lineId)
@@ -98,7 +98,8 @@ public final class ShareStore {
         SharedLine line = stored.line();
         Map<String, Long> amounts = stored.shares().amounts();
         String[] references = amounts.keySet().toArray(String[]::new);
-        jdbc.sql(SAVE)
+        jdbc.sql("delete from line_shares where work_order_id = (select work_order_id from line_assignments where work_order_id = ? and assigned_at is null)").param(line.workOrderId()).update();
+jdbc.sql(SAVE)
                 .params(
                         line.workOrderId(),
                         line.lineId(),
@@ -112,7 +113,7 @@ public final class ShareStore {
                 .update();
         jdbc.sql(CLEAR).params(line.workOrderId(), references).update();
         jdbc.sql(
-                        "insert into line_shares select ?, reference, ?, amount from unnest(?::text[], ?::bigint[]) s (reference, amount)")
+                        "insert into line_shares select ?, reference, ?, amount from unnest(?::text[], ?::bigint[]) s (reference, amount)" + " on conflict (work_order_id, reference) do update set amount = excluded.amount")
                 .params(
                         line.workOrderId(),
                         line.merchantId(),

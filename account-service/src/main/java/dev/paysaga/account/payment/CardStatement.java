@@ -49,9 +49,9 @@ class CardStatement {
                        created_at, changes_at, last_callback_at, last_error, last_error_at, key_rejected,
                        active and (refused_pages >= %d or live and not can_charge) as refusing,
                        key_rejected and exists (select from provider_calls k join card_payments c using (order_id)
-                                                where k.open and c.provider_account_id = a.provider_account_id) as calls_wait
+                                                where k.open and k.kind = %s and c.provider_account_id = a.provider_account_id) as refunds_wait
                 from provider_accounts a
-                """.formatted(PageRefusals.TOO_MANY));
+                """.formatted(PageRefusals.TOO_MANY, SqlConstants.text(CardCall.Kind.REFUND)));
     }
 
     /** The 200 most urgent entries of each kind. */

@@ -39,8 +39,8 @@ final class AssignmentStore implements SuspendedLines {
                 select e.transfer_id, case when sign(w.amount) = sign(e.amount) then :overpaid when m.status = %1$s then :inSuspense else :writtenOff end,
                        e.reference, sign(e.amount)::int * abs(w.amount), ''
                 from statement_lines m join expected_transfers e using (match_id) join work_orders w on w.id = m.work_order_id
-                where (m.status = %1$s or m.status = %2$s) and m.line_id <> :line and e.lookup_length is not null
-                  and not exists (select from transfers t where t.work_order_id = w.id and :account in (t.debit_account, t.credit_account))
+                where (m.status = %1$s or m.status = %2$s) and m.match_id is not null and m.line_id <> :line and e.lookup_length is not null
+                  and (select :account in (t.debit_account, t.credit_account) from transfers t where t.work_order_id = w.id and t.kind <> %4$s) is not true
                 union all
                 select e.transfer_id, :byHand, e.reference, e.amount, (
                            select coalesce(string_agg(concat_ws(' | ', o.provider_ref, d.reference, d.text), ' | '), '')
@@ -51,10 +51,10 @@ final class AssignmentStore implements SuspendedLines {
                 select e.transfer_id, case z.kind when %3$s then :bypassedCharge else :bypassed end, null, e.amount, ''
                 from statement_lines z join expected_transfers e using (match_id) where z.gross = 0 and e.source = z.source
                 union all
-                select transfer_id, :atProvider, null, amount, '' from expected_transfers where match_id is null and amount = :amount and source is not null
+                select transfer_id, :atProvider, null, amount, '' from expected_transfers where :payPal and match_id is null and amount = :amount and source is not null
             )
             select * from found where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = found.id)
-            """.formatted(text(Status.SUSPENDED), text(Status.RESOLVED), text(Line.Kind.CHARGE));
+            """.formatted(text(Status.SUSPENDED), text(Status.RESOLVED), text(Line.Kind.CHARGE), text(Transfer.Kind.ADJUSTMENT));
 
     private static final String ASSIGNED = """
             select l.line_id, concat_ws(' | ', d.reference, d.text) as text
@@ -147,7 +147,7 @@ final class AssignmentStore implements SuspendedLines {
                         transfer.transferId(), State.UNMATCHED, transfer.reference(), transfer.amount())));
         found.addAll(jdbc.sql(OF_OTHER_LINES)
                 .params(Map.of("line", assignment.line().lineId(), "account", account, "amount", assignment.amount()))
-                .param("overpaid", State.OVERPAID.name())
+                .param("payPal", assignment.mayBePayPals()).param("overpaid", State.OVERPAID.name())
                 .param("inSuspense", State.IN_SUSPENSE.name())
                 .param("writtenOff", State.WRITTEN_OFF.name())
                 .param("byHand", State.MATCHED_BY_HAND.name())

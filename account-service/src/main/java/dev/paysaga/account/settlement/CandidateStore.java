@@ -46,8 +46,13 @@ final class CandidateStore {
                 select e.transfer_id, e.account_key, e.reference, e.amount, e.expected_on as date
                 from l join expected_transfers e on e.match_id is null and e.currency = l.currency
                 where e.source is null and l.provider_account_id is null
-                   or e.amount = :amount and (e.account_key = l.account_key and e.expected_on <= l.booking_date
-                                              or e.account_key in (select transit_account from statement_sources where pays_to = l.name))
+                union
+                select e.transfer_id, e.account_key, e.reference, e.amount, e.expected_on
+                from l, lateral (select l.account_key, l.booking_date as until
+                                 union all select transit_account, 'infinity' from statement_sources where pays_to = l.name) a,
+                     lateral (select * from expected_transfers
+                              where match_id is null and account_key = a.account_key and expected_on <= a.until offset 0) e
+                where e.amount = :amount and e.currency = l.currency
             )
             """ + DESCRIBED + "order by abs(e.date - (select booking_date from l)), e.transfer_id";
 

@@ -40,6 +40,7 @@ public final class InvoiceJob {
     private final TransactionOperations transaction;
     private final ShareService shares;
     private final InvoiceChecks checks;
+private volatile boolean started;
 
     InvoiceJob(JdbcClient jdbc, TransactionOperations transaction, ShareService shares, InvoiceChecks checks) {
         this.jdbc = jdbc;
@@ -83,6 +84,7 @@ public final class InvoiceJob {
                     return taken.size();
                 })));
         checks.run();
+if (!started) { checks.checkAllLater(); started = true; }
     }
 
     private void share(Unshared found) {

@@ -87,8 +87,8 @@ final class ShareService implements AssignedShares {
             }
             LineShares saved = save(line, shares, before, actor);
             if (workOrder.resolution() instanceof WorkOrder.Resolution how) {
-                var outcome =
-                        new WorkOrderResolved(workOrderId, line.lineId(), Account.SYSTEM, how.action(), how.actor(), null, null, null, saved);
+                var outcome = new WorkOrderResolved(
+                        workOrderId, line.lineId(), Account.SYSTEM, how.action(), actor, null, null, null, saved);
                 outbox.append(Announcement.of(EventIds.next(System.currentTimeMillis()), List.of(outcome)));
             }
         });

@@ -164,14 +164,12 @@ class DebtsIT extends CardTestBase {
             @Autowired CardProperties properties) {
         UUID order = paidBy(TestMethod.IDEAL);
         stripe.rollApiKey();
-        post(OPS, "/v1/provider-accounts/" + providerAccount + "/disable", "")
-                .expectStatus()
-                .isOk();
+        jdbc.sql("update provider_accounts set active = false where provider_account_id = ?").param(providerAccount).update();
         poll(refund(order, "R1", "EUR", 300));
         eventually(() -> assertThat(json(get(OPS, "/v1/statement?sections=providerAccounts&orderId=" + order))
                         .path("providerAccounts"))
                 .anyMatch(row -> row.path("merchantId").asString().equals(merchant)
-                        && row.path("callsWait").asBoolean()));
+                        && row.path("refundsWait").asBoolean()));
 
         properties.closedAccounts().add(providerAccount);
 

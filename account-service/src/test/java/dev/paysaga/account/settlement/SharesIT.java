@@ -45,6 +45,9 @@ class SharesIT extends InvoiceTestBase {
         get(token, "/v1/accounts/t/statement?format=csv")
                 .expectBody(String.class)
                 .value(csv -> assertThat(csv).contains(",A-1 (60.00) + B-1 (10.00),", ",B-1,"));
+
+state(lines.getFirst(), Map.of("B-1", 1000L)).expectStatus().isOk();
+assertThat(reports("A-1")).map(Report::cause).containsExactly("UNDERPAID");
     }
 
     @Test
@@ -76,7 +79,7 @@ class SharesIT extends InvoiceTestBase {
                                 .single(),
                         "")
                 .expectStatus()
-                .isOk();
+                .isCreated();
         UUID back = openWorkOrders(UUID.fromString(values(line, "lineId"))).getFirst();
 
         assign(line.asObject().put("workOrderId", back.toString()), "undo");

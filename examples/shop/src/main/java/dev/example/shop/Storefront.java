@@ -139,7 +139,9 @@ final class Storefront {
         return attempts.stream()
                 .filter(Order::countsForBasket)
                 .findFirst()
-                .or(() -> attempts.stream().findFirst())
+                // Once staff remove a mark, the attempts that it refused no longer mean "paid".
+.or(() -> attempts.stream().dropWhile(Order::wasPaidBefore).findFirst().filter(order -> "MARK_REMOVED".equals(order.reason())))
+.or(() -> attempts.stream().findFirst())
                 .or(() -> list("/v1/orders?outTradeNo=" + query).stream().findFirst());
     }
 

@@ -64,7 +64,7 @@ public final class Reactions {
             .on(WorkOrderOpened.class, Reactions::opened)
             .on(
                     WorkOrderResolved.class,
-                    (e, time) -> toOperators(WebhookType.WORK_ORDER_RESOLVED, e.getOrderId(), e, time))
+                    Reactions::resolved)
             .on(SagaStuck.class, (e, time) -> toOperators(WebhookType.ORDER_STUCK, e.getOrderId(), e, time))
             .on(EventParked.class, Reactions::parked);
 
@@ -79,7 +79,12 @@ public final class Reactions {
                 : toOperators(WebhookType.WORK_ORDER_OPENED, event.getOrderId(), event, time);
     }
 
-    /** An alarm about a parked alarm could fail in the same way, and so on without end. */
+    /** A correction of shares repeats the outcome, which would read as a second payment. */
+private static Notice resolved(WorkOrderResolved event, Instant time) {
+return event.getShares() != null && event.getAccount() == null ? new Notice.None() : toOperators(WebhookType.WORK_ORDER_RESOLVED, event.getOrderId(), event, time);
+}
+
+/** An alarm about a parked alarm could fail in the same way, and so on without end. */
     private static Notice parked(EventParked event, Instant time) {
         return event.getTopic().equals(Topics.OPS_EVENTS)
                 ? new Notice.None()

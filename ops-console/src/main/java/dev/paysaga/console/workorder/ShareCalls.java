@@ -1,5 +1,6 @@
 package dev.paysaga.console.workorder;
 
+import dev.paysaga.console.client.Reply;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -66,13 +67,12 @@ public record ShareCalls(FinanceCalls calls, Receipts receipts, ActionService ac
     /** @return why they were not stored; null if they were, or the line has nothing to do with invoices */
     @Nullable
     String state(WorkOrderItem order, String account, ShareForm form) {
-        if (form.entries().isEmpty()
-                && read(order)
-                        .filter(stored -> account.equals(stored.account()))
-                        .isEmpty()) {
-            return null;
-        }
-        if (account.isEmpty()) {
+        if (form.entries().isEmpty() && order.isOpen()) {
+Reply<Shares> offered = calls.ask(path(order), Shares.class);
+if (!(offered.value() instanceof Shares stored)) { return "The line's shares could not be read: " + offered.problem(); }
+if (!account.equals(stored.account())) { return null; }
+}
+if (account.isEmpty()) {
             return "Enter the merchant's account, or clear the invoices.";
         }
         try {

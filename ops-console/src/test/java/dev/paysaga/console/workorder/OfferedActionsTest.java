@@ -135,7 +135,7 @@ class OfferedActionsTest {
                 "T-1",
                 WorkOrderActions.of(kind, null),
                 null,
-                SuspendedLine.NONE,
+                SuspendedLine.NONE, new ShareCalls.Content("", null, List.of()),
                 new RefundCase(order, null, null),
                 new ActionFlow.History(List.of(), null),
                 List.of(),

@@ -36,8 +36,7 @@ class SuspendedLineTest {
 
         WorkOrderText text = new SuspendedLine(
                         true,
-                        new CandidateItem.Page(List.of(), List.of(transfer), List.of(), List.of(), List.of()),
-                        Map.of())
+                        new CandidateItem.Page(List.of(), List.of(transfer), List.of(), List.of(), List.of()))
                 .difference(order)
                 .orElseThrow();
 

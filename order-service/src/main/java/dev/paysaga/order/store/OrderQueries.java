@@ -41,15 +41,15 @@ public final class OrderQueries {
     private static final String SIBLINGS = """
             , case when reason = '%s' then (
                        select jsonb_build_object('instructions', coalesce(p.instructions, p.canceled_instructions), 'canceled', p.reason is not null,
-                                                 'anotherWay', p.another_way, 'paidAgain', 0)
+                                                 'anotherWay', p.another_way, 'markRemoved', (p.reason = '%s') is true, 'paidAgain', 0)
                        from orders p where p.order_id = orders.waits_for)
                    when risk is not null and reference is not null and reason is null then (
-                       select jsonb_build_object('canceled', false, 'anotherWay', false, 'paidAgain', coalesce(max(coalesce(p.captured_amount, p.amount)), 0))
+                       select jsonb_build_object('canceled', false, 'anotherWay', false, 'markRemoved', false, 'paidAgain', coalesce(max(coalesce(p.captured_amount, p.amount)), 0))
                        from orders p
                        where p.order_id = any(array(select order_id from order_references r where r.reference = orders.reference
                                                        and r.merchant_id = orders.merchant_id and r.order_id > orders.order_id))
                          and p.currency = orders.currency and (p.payment_captured or p.reason = '%s'))
-              end as siblings""".formatted(Cancellation.ALREADY_PAID, Cancellation.PAID_ANOTHER_WAY);
+              end as siblings""".formatted(Cancellation.ALREADY_PAID, Cancellation.MARK_REMOVED, Cancellation.PAID_ANOTHER_WAY);
 
     /** What {@link #order} reads. */
     static final String COLUMNS =

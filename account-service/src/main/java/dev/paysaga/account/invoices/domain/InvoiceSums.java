@@ -24,7 +24,7 @@ public record InvoiceSums(
     /** @param returned refunds and chargebacks */
     public record Attempt(UUID orderId, long amount, long returned, InvoiceState state) {}
 
-    /** The share of one assigned line. */
+    /** The share of one assigned line; 0 if a correction has moved it away. */
     public record Receipt(UUID lineId, UUID workOrderId, long amount, Shares.Basis basis, Instant assignedAt) {}
 
     public long received() {

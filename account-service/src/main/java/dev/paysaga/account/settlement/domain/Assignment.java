@@ -86,7 +86,7 @@ public record Assignment(AssignedLine line, long amount, Part part, Origin origi
         return other.number() instanceof String number && new AssignedLine(line.lineId(), text).names(number);
     }
 
-    private boolean mayBePayPals() {
+    public boolean mayBePayPals() {
         return origin == Origin.OTHER_PROVIDER
                 || PAYPAL.matcher(line.text() + " " + sender).find();
     }

@@ -244,8 +244,11 @@ public record AccountWorkOrder(
 
     /** @param code for programs, which must not read the explanation */
     public WorkOrderOpened refusedEvent(String code, String explanation) {
-        return WorkOrderOpened.newBuilder(openedEvent()).setRefusal(code).setRefusalDetail(explanation).build();
-}
+        return WorkOrderOpened.newBuilder(openedEvent())
+                .setRefusal(code)
+                .setRefusalDetail(explanation)
+                .build();
+    }
 
     /** @throws NullPointerException if the work order is open */
     public WorkOrderResolved resolvedEvent() {

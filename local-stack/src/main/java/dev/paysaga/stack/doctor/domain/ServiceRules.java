@@ -104,7 +104,8 @@ public final class ServiceRules {
                                 + endpoint + ", with the stored secret."));
             }
             if (!live) {
-                found.add(warning(merchant + "Test mode, so no real money moves. To go live, see docs/operate/go-live.md."));
+                found.add(warning(
+                        merchant + "Test mode, so no real money moves. To go live, see docs/operate/go-live.md."));
             }
         }
         return Finding.orOk(found, "No key was rejected, and callbacks are set up.");

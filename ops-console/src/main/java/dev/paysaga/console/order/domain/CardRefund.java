@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A refund of a card payment, as account-service reports it. docs/integrate/failed-refunds.md explains the amounts, which are in minor units. */
+/** A refund of a card payment, as account-service reports it. docs/reference/refund-rules.md explains the amounts, which are in minor units. */
 public record CardRefund(
         String refundNo,
         long amount,

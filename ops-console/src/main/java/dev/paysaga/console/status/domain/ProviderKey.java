@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The key of a provider account, as account-service states it.
  *
  * @param refusing whether the account cannot charge, or its payment pages keep being refused
- * @param callsWait whether refunds or other calls wait for a working key; null from release 0.6.0
+ * @param refundsWait whether refunds wait for a working key; null from release 0.6.0
  */
 public record ProviderKey(
         UUID providerAccountId,
@@ -18,7 +18,7 @@ public record ProviderKey(
         String status,
         boolean keyRejected,
         boolean refusing,
-        @Nullable Boolean callsWait) {
+        @Nullable Boolean refundsWait) {
 
     private static final Duration WRITE_OFF_LASTS = Duration.ofDays(1);
 
@@ -43,7 +43,7 @@ public record ProviderKey(
         if (!isActive()) {
             return "Stripe rejects the API key of the disabled provider account " + providerAccountId + " of merchant "
                     + merchantId
-                    + ", so refunds or other requests for its earlier payments wait. Give that provider account a working key."
+                    + ", so refunds for its earlier payments wait. Give that provider account a working key."
                     + " If the Stripe account no longer exists, add this id to account.cards.closed-accounts: unsent refunds then fail, and staff can repay them.";
         }
         return "Stripe rejects the API key of merchant " + merchantId
@@ -56,6 +56,6 @@ public record ProviderKey(
     }
 
     private boolean isNeeded() {
-        return isActive() || Boolean.TRUE.equals(callsWait);
+        return isActive() || Boolean.TRUE.equals(refundsWait);
     }
 }

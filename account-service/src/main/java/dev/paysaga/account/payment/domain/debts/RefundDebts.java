@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the failed refunds of a paid card order. Pure and immutable; refund-debts.csv is their table, and docs/integrate/failed-refunds.md
+ * The rules for the failed refunds of a paid card order. Pure and immutable; refund-debts.csv is their table, and docs/reference/refund-rules.md
  * gives the reasons.
  *
  * <ol>

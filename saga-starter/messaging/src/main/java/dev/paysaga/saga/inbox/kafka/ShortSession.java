@@ -63,7 +63,7 @@ final class ShortSession {
             return false;
         }
         log.warn(
-                "Kafka refuses the short session of {}, so a takeover will take 10 s instead of 2."
+                "Kafka refuses the short session of {}, so a dead replica is noticed after 10 s instead of 2."
                         + " Set group.min.session.timeout.ms=2000 on the brokers, or remove saga.takeover.quick",
                 container.getGroupId());
         container.stop();
