@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Draws the feature map in the architecture page. */
+/** Draws the feature map. */
 final class FeatureMapDocumentTest {
 
-    private static final String PAGE = "docs/learn/architecture.md";
+    private static final String PAGE = "docs/reference/feature-map.md";
     private static final String START = "<!-- generated: features -->\n";
     private static final String END = "<!-- end: features -->";
 
