@@ -1920,6 +1920,22 @@ components:
               } ],
               "doc" : "Its order and amount; null if the service gives none.",
               "default" : null
+            }, {
+              "name" : "refusal",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The code of a refused command, such as PROVIDER_UNAVAILABLE, PROVIDER_MISMATCH, MAY_POST_TWICE or ACCOUNT_BLOCKED. Null otherwise, and in events of releases up to 0.6.0.",
+              "default" : null
+            }, {
+              "name" : "refusalDetail",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "The refusal in plain words, which can change. Null without a refusal.",
+              "default" : null
             } ]
           }
     WorkOrderResolved:
@@ -1991,6 +2007,35 @@ components:
               "name" : "amount",
               "type" : [ "null", "long" ],
               "doc" : "Minor units that the account got; negative if they were taken from it. Null without an account.",
+              "default" : null
+            }, {
+              "name" : "shares",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "LineShares",
+                "doc" : "What a statement line pays of each reference.",
+                "fields" : [ {
+                  "name" : "amounts",
+                  "type" : {
+                    "type" : "map",
+                    "values" : "long",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "Minor units by reference, with the line's sign."
+                }, {
+                  "name" : "basis",
+                  "type" : {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "STATED by an operator; otherwise ASSUMED or DOUBTFUL, from the note and the bank's text."
+                }, {
+                  "name" : "version",
+                  "type" : "long",
+                  "doc" : "Grows with each correction."
+                } ]
+              } ],
+              "doc" : "For a line that was assigned to a merchant. A correction repeats the outcome with the new shares. Null otherwise.",
               "default" : null
             } ]
           }
@@ -2139,6 +2184,38 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "With the reason PAID_ANOTHER_WAY, the reference that takes no further payment. Null otherwise.",
+              "default" : null
+            }, {
+              "name" : "mark",
+              "type" : [ "null", {
+                "type" : "record",
+                "name" : "ReferenceMark",
+                "doc" : "The mark that a reference was paid outside Paysaga.",
+                "fields" : [ {
+                  "name" : "reference",
+                  "type" : {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "The invoice or basket."
+                }, {
+                  "name" : "currency",
+                  "type" : {
+                    "type" : "string",
+                    "avro.java.string" : "String"
+                  },
+                  "doc" : "ISO 4217 code of the amount."
+                }, {
+                  "name" : "amount",
+                  "type" : "long",
+                  "doc" : "The marked order's total, in minor units."
+                }, {
+                  "name" : "removed",
+                  "type" : "boolean",
+                  "doc" : "True once the mark is removed, which is final."
+                } ]
+              } ],
+              "doc" : "With the reasons PAID_ANOTHER_WAY and MARK_REMOVED. Null otherwise, and in events of releases up to 0.6.0.",
               "default" : null
             } ]
           }
@@ -2743,7 +2820,7 @@ components:
                 "type" : "string",
                 "avro.java.string" : "String"
               },
-              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT. For cards also NO_PROVIDER_ACCOUNT, AMOUNT_NOT_SUPPORTED, PROVIDER_REFUSED, PAYMENT_TIMED_OUT, AUTHORIZATION_EXPIRED, AUTHORIZATION_CANCELED or CAPTURE_REFUSED. For CHECKOUT also PAYMENT_FAILED: a processing payment failed. With a reference also REPLACED, ALREADY_PAID, PAID_ANOTHER_WAY or PAYMENT_UNDECIDED."
+              "doc" : "Why it was canceled: OUT_OF_STOCK, UNKNOWN_SKU, INSUFFICIENT_FUNDS, UNKNOWN_ACCOUNT, UNKNOWN_MERCHANT_ACCOUNT, ACCOUNT_BLOCKED, ACCOUNT_CLOSED, CURRENCY_MISMATCH, CANCELED_BY_MERCHANT or TIMED_OUT. For cards also NO_PROVIDER_ACCOUNT, AMOUNT_NOT_SUPPORTED, PROVIDER_REFUSED, PAYMENT_TIMED_OUT, AUTHORIZATION_EXPIRED, AUTHORIZATION_CANCELED or CAPTURE_REFUSED. For CHECKOUT also PAYMENT_FAILED: a processing payment failed. With a reference also REPLACED, ALREADY_PAID, PAID_ANOTHER_WAY, MARK_REMOVED or PAYMENT_UNDECIDED."
             }, {
               "name" : "notifyUrl",
               "type" : [ "null", {
@@ -3741,6 +3818,14 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
+            }, {
+              "name" : "reason",
+              "type" : [ "null", {
+                "type" : "string",
+                "avro.java.string" : "String"
+              } ],
+              "doc" : "MARK_REMOVED if the order no longer counts as paid outside Paysaga; its version is then 0. Null otherwise.",
               "default" : null
             } ]
           }

@@ -1,7 +1,5 @@
 package dev.paysaga.system;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,7 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the commands of a page in docs/learn in one shell, and compares their output with the page. */
 @OnSharedStack
@@ -24,8 +23,8 @@ class TutorialIT {
     private static final String END_OF_STEP = "end-of-step";
 
     @ParameterizedTest
-@CsvSource({"tutorial.md, 6", "tour.md, 4"})
-void the_commands_print_what_the_page_shows(String page, int leastOutputs) throws IOException {
+    @CsvSource({"tutorial.md, 6", "tour.md, 4"})
+    void the_commands_print_what_the_page_shows(String page, int leastOutputs) throws IOException {
         assumeTrue(SharedStack.PAYSAGA.program("jq", "--version").code() == 0, "jq is not installed");
         List<MatchResult> steps = STEP.matcher(Files.readString(Repository.ROOT.resolve("docs/learn/" + page)))
                 .results()

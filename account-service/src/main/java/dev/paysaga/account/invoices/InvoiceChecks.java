@@ -69,14 +69,14 @@ public final class InvoiceChecks {
     }
 
     /** For a start: replicas of release 0.6.0 request no check for their payments, and may run a while longer. */
-public void checkAllLater() {
-jdbc.sql("""
+    public void checkAllLater() {
+        jdbc.sql("""
                 insert into invoice_checks (reference, due_at) select reference, now() + interval '1 hour'
                 from (select reference from line_shares except select reference from invoice_checks where due_at > now() + interval '30 minutes') r
                 """).update();
-}
+    }
 
-/** Keeps the checks of other replicas out until the caller's transaction ends. */
+    /** Keeps the checks of other replicas out until the caller's transaction ends. */
     public void lock() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('paysaga invoices'))").query(row -> {});
     }

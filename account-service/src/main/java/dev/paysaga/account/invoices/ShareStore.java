@@ -98,8 +98,11 @@ public final class ShareStore {
         SharedLine line = stored.line();
         Map<String, Long> amounts = stored.shares().amounts();
         String[] references = amounts.keySet().toArray(String[]::new);
-        jdbc.sql("delete from line_shares where work_order_id = (select work_order_id from line_assignments where work_order_id = ? and assigned_at is null)").param(line.workOrderId()).update();
-jdbc.sql(SAVE)
+        jdbc.sql(
+                        "delete from line_shares where work_order_id = (select work_order_id from line_assignments where work_order_id = ? and assigned_at is null)")
+                .param(line.workOrderId())
+                .update();
+        jdbc.sql(SAVE)
                 .params(
                         line.workOrderId(),
                         line.lineId(),
@@ -113,7 +116,8 @@ jdbc.sql(SAVE)
                 .update();
         jdbc.sql(CLEAR).params(line.workOrderId(), references).update();
         jdbc.sql(
-                        "insert into line_shares select ?, reference, ?, amount from unnest(?::text[], ?::bigint[]) s (reference, amount)" + " on conflict (work_order_id, reference) do update set amount = excluded.amount")
+                        "insert into line_shares select ?, reference, ?, amount from unnest(?::text[], ?::bigint[]) s (reference, amount)"
+                                + " on conflict (work_order_id, reference) do update set amount = excluded.amount")
                 .params(
                         line.workOrderId(),
                         line.merchantId(),

@@ -44,7 +44,8 @@ class CardStatement {
 
     @Bean
     static StatementSection providerAccountsOfStatement() {
-        return new StatementSection("providerAccounts", """
+        return new StatementSection(
+                "providerAccounts", """
                 select provider_account_id, merchant_id, provider, case when active then 'ACTIVE' else 'DISABLED' end as status,
                        created_at, changes_at, last_callback_at, last_error, last_error_at, key_rejected,
                        active and (refused_pages >= %d or live and not can_charge) as refusing,

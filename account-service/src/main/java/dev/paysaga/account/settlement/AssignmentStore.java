@@ -33,8 +33,8 @@ import org.springframework.stereotype.Component;
 final class AssignmentStore implements SuspendedLines {
 
     /** The account's transfers that other lines have matched in part, by hand or without money, or that await another source's line. */
-    private static final String OF_OTHER_LINES =
-            CandidateStore.LINE + """
+    private static final String OF_OTHER_LINES = CandidateStore.LINE
+            + """
             , found (id, state, number, amount, matched_text) as (
                 select e.transfer_id, case when sign(w.amount) = sign(e.amount) then :overpaid when m.status = %1$s then :inSuspense else :writtenOff end,
                        e.reference, sign(e.amount)::int * abs(w.amount), ''
@@ -54,7 +54,11 @@ final class AssignmentStore implements SuspendedLines {
                 select transfer_id, :atProvider, null, amount, '' from expected_transfers where :payPal and match_id is null and amount = :amount and source is not null
             )
             select * from found where (select :account in (debit_account, credit_account) from transfers t where t.transfer_id = found.id)
-            """.formatted(text(Status.SUSPENDED), text(Status.RESOLVED), text(Line.Kind.CHARGE), text(Transfer.Kind.ADJUSTMENT));
+            """.formatted(
+                            text(Status.SUSPENDED),
+                            text(Status.RESOLVED),
+                            text(Line.Kind.CHARGE),
+                            text(Transfer.Kind.ADJUSTMENT));
 
     private static final String ASSIGNED = """
             select l.line_id, concat_ws(' | ', d.reference, d.text) as text
@@ -147,7 +151,8 @@ final class AssignmentStore implements SuspendedLines {
                         transfer.transferId(), State.UNMATCHED, transfer.reference(), transfer.amount())));
         found.addAll(jdbc.sql(OF_OTHER_LINES)
                 .params(Map.of("line", assignment.line().lineId(), "account", account, "amount", assignment.amount()))
-                .param("payPal", assignment.mayBePayPals()).param("overpaid", State.OVERPAID.name())
+                .param("payPal", assignment.mayBePayPals())
+                .param("overpaid", State.OVERPAID.name())
                 .param("inSuspense", State.IN_SUSPENSE.name())
                 .param("writtenOff", State.WRITTEN_OFF.name())
                 .param("byHand", State.MATCHED_BY_HAND.name())

@@ -164,7 +164,9 @@ class DebtsIT extends CardTestBase {
             @Autowired CardProperties properties) {
         UUID order = paidBy(TestMethod.IDEAL);
         stripe.rollApiKey();
-        jdbc.sql("update provider_accounts set active = false where provider_account_id = ?").param(providerAccount).update();
+        jdbc.sql("update provider_accounts set active = false where provider_account_id = ?")
+                .param(providerAccount)
+                .update();
         poll(refund(order, "R1", "EUR", 300));
         eventually(() -> assertThat(json(get(OPS, "/v1/statement?sections=providerAccounts&orderId=" + order))
                         .path("providerAccounts"))

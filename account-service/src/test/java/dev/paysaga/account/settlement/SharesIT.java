@@ -46,8 +46,8 @@ class SharesIT extends InvoiceTestBase {
                 .expectBody(String.class)
                 .value(csv -> assertThat(csv).contains(",A-1 (60.00) + B-1 (10.00),", ",B-1,"));
 
-state(lines.getFirst(), Map.of("B-1", 1000L)).expectStatus().isOk();
-assertThat(reports("A-1")).map(Report::cause).containsExactly("UNDERPAID");
+        state(lines.getFirst(), Map.of("B-1", 1000L)).expectStatus().isOk();
+        assertThat(reports("A-1")).map(Report::cause).containsExactly("UNDERPAID");
     }
 
     @Test

@@ -140,8 +140,11 @@ final class Storefront {
                 .filter(Order::countsForBasket)
                 .findFirst()
                 // Once staff remove a mark, the attempts that it refused no longer mean "paid".
-.or(() -> attempts.stream().dropWhile(Order::wasPaidBefore).findFirst().filter(order -> "MARK_REMOVED".equals(order.reason())))
-.or(() -> attempts.stream().findFirst())
+                .or(() -> attempts.stream()
+                        .dropWhile(Order::wasPaidBefore)
+                        .findFirst()
+                        .filter(order -> "MARK_REMOVED".equals(order.reason())))
+                .or(() -> attempts.stream().findFirst())
                 .or(() -> list("/v1/orders?outTradeNo=" + query).stream().findFirst());
     }
 

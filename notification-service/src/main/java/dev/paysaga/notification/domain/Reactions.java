@@ -62,9 +62,7 @@ public final class Reactions {
             .on(OrderReviewed.class, (e, time) -> on(e))
             .on(OrderBalanceChanged.class, (e, time) -> on(e))
             .on(WorkOrderOpened.class, Reactions::opened)
-            .on(
-                    WorkOrderResolved.class,
-                    Reactions::resolved)
+            .on(WorkOrderResolved.class, Reactions::resolved)
             .on(SagaStuck.class, (e, time) -> toOperators(WebhookType.ORDER_STUCK, e.getOrderId(), e, time))
             .on(EventParked.class, Reactions::parked);
 
@@ -80,11 +78,13 @@ public final class Reactions {
     }
 
     /** A correction of shares repeats the outcome, which would read as a second payment. */
-private static Notice resolved(WorkOrderResolved event, Instant time) {
-return event.getShares() != null && event.getAccount() == null ? new Notice.None() : toOperators(WebhookType.WORK_ORDER_RESOLVED, event.getOrderId(), event, time);
-}
+    private static Notice resolved(WorkOrderResolved event, Instant time) {
+        return event.getShares() != null && event.getAccount() == null
+                ? new Notice.None()
+                : toOperators(WebhookType.WORK_ORDER_RESOLVED, event.getOrderId(), event, time);
+    }
 
-/** An alarm about a parked alarm could fail in the same way, and so on without end. */
+    /** An alarm about a parked alarm could fail in the same way, and so on without end. */
     private static Notice parked(EventParked event, Instant time) {
         return event.getTopic().equals(Topics.OPS_EVENTS)
                 ? new Notice.None()

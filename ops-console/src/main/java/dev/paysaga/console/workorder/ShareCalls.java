@@ -1,12 +1,12 @@
 package dev.paysaga.console.workorder;
 
-import dev.paysaga.console.client.Reply;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.console.action.ActionService;
 import dev.paysaga.console.action.ActionService.Command;
 import dev.paysaga.console.client.Operator;
+import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.finance.FinanceCalls;
 import dev.paysaga.console.order.Receipts;
@@ -68,11 +68,15 @@ public record ShareCalls(FinanceCalls calls, Receipts receipts, ActionService ac
     @Nullable
     String state(WorkOrderItem order, String account, ShareForm form) {
         if (form.entries().isEmpty() && order.isOpen()) {
-Reply<Shares> offered = calls.ask(path(order), Shares.class);
-if (!(offered.value() instanceof Shares stored)) { return "The line's shares could not be read: " + offered.problem(); }
-if (!account.equals(stored.account())) { return null; }
-}
-if (account.isEmpty()) {
+            Reply<Shares> offered = calls.ask(path(order), Shares.class);
+            if (!(offered.value() instanceof Shares stored)) {
+                return "The line's shares could not be read: " + offered.problem();
+            }
+            if (!account.equals(stored.account())) {
+                return null;
+            }
+        }
+        if (account.isEmpty()) {
             return "Enter the merchant's account, or clear the invoices.";
         }
         try {

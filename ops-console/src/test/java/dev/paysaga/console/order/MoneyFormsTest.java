@@ -82,7 +82,8 @@ class MoneyFormsTest {
                 null,
                 null,
                 null,
-                List.of(), List.of());
+                List.of(),
+                List.of());
         var form = new OrderActionPages.Content(
                 id,
                 statement.item(),

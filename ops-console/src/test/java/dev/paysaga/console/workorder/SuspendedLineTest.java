@@ -7,7 +7,6 @@ import dev.paysaga.console.client.WorkOrderText;
 import dev.paysaga.console.finance.CandidateItem;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +34,7 @@ class SuspendedLineTest {
                         WorkOrderItem.class);
 
         WorkOrderText text = new SuspendedLine(
-                        true,
-                        new CandidateItem.Page(List.of(), List.of(transfer), List.of(), List.of(), List.of()))
+                        true, new CandidateItem.Page(List.of(), List.of(transfer), List.of(), List.of(), List.of()))
                 .difference(order)
                 .orElseThrow();
 

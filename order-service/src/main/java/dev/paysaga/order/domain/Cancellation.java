@@ -74,8 +74,10 @@ public final class Cancellation {
         if (attempt.anotherWay()) {
             return ", and the payer had just paid it. If both payments arrive, return one of them.";
         }
-        if (siblings.markRemoved()) { return ", and marked it as paid at the time. That mark was removed, so a new attempt is safe."; }
-if (siblings.instructions() instanceof CardProgress.Instructions open) {
+        if (siblings.markRemoved()) {
+            return ", and marked it as paid at the time. That mark was removed, so a new attempt is safe.";
+        }
+        if (siblings.instructions() instanceof CardProgress.Instructions open) {
             return ". It is not paid yet, but its voucher or bank instructions can take money until "
                     + open.expiresAt().truncatedTo(ChronoUnit.SECONDS)
                     + (siblings.canceled()

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param paidAgain what a later order has been paid after this one was charged back, in minor units
  */
 public record Siblings(
-        CardProgress.@Nullable Instructions instructions, boolean canceled, boolean anotherWay, boolean markRemoved, long paidAgain) {
+        CardProgress.@Nullable Instructions instructions,
+        boolean canceled,
+        boolean anotherWay,
+        boolean markRemoved,
+        long paidAgain) {
 
     public static final Siblings NONE = new Siblings(null, false, false, false, 0);
 

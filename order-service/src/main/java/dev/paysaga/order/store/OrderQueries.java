@@ -38,7 +38,8 @@ public final class OrderQueries {
                     RefundStatus.SUSPENDED.code());
 
     /** As JSON. Only an order that was refused as paid, or that has a dispute or review, takes a lookup. */
-    private static final String SIBLINGS = """
+    private static final String SIBLINGS =
+            """
             , case when reason = '%s' then (
                        select jsonb_build_object('instructions', coalesce(p.instructions, p.canceled_instructions), 'canceled', p.reason is not null,
                                                  'anotherWay', p.another_way, 'markRemoved', (p.reason = '%s') is true, 'paidAgain', 0)

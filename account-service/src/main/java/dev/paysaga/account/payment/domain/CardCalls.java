@@ -85,7 +85,10 @@ public final class CardCalls {
      * After a {@link #review}, at an account that is declared closed and does not respond. Fails the refunds that were never sent, so that
      * they become debts. The last snapshot stands in for the inquiry.
      */
-    public static Decision atClosedAccount(Payment payment, PaymentAccounts accounts, Instant now, Duration debitRefundDelay) { var change = new CardChange(payment, accounts); if (change.has(Card.Fact.MISMATCH) || !(change.card().snapshot() instanceof Snapshot last)) {
+    public static Decision atClosedAccount(
+            Payment payment, PaymentAccounts accounts, Instant now, Duration debitRefundDelay) {
+        var change = new CardChange(payment, accounts);
+        if (change.has(Card.Fact.MISMATCH) || !(change.card().snapshot() instanceof Snapshot last)) {
             return change.decision();
         }
         change.openCalls().stream()

@@ -43,8 +43,14 @@ public record SuggestedShares(List<Invoice> named, long amount) {
         }
         return named.stream()
                 .filter(invoice -> named.size() == 1 || invoice.reference().equals(note))
-                .findAny().or(() -> named.stream().filter(invoice -> room(invoice) == Math.abs(amount)).findFirst()).map(invoice -> shares(ruledOut || mayBeMore(invoice), Map.of(invoice.reference(), amount)))
-                .orElseGet(() -> named.isEmpty() ? shares(false, note == null ? Map.of() : Map.of(note, amount)) : shares(true, forForm()));
+                .findAny()
+                .or(() -> named.stream()
+                        .filter(invoice -> room(invoice) == Math.abs(amount))
+                        .findFirst())
+                .map(invoice -> shares(ruledOut || mayBeMore(invoice), Map.of(invoice.reference(), amount)))
+                .orElseGet(() -> named.isEmpty()
+                        ? shares(false, note == null ? Map.of() : Map.of(note, amount))
+                        : shares(true, forForm()));
     }
 
     /** Whether the line may pay something else, or pay it too. A bare number can be a year. */
