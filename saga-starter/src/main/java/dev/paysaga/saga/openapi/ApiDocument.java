@@ -23,7 +23,18 @@ final class ApiDocument {
 
     /** Extension members of the problems of the operators' API, which every service has. */
     private static final Map<String, Class<?>> PROBLEM_MEMBERS = Map.of(
-            "parkedEventId", UUID.class, "handled", int.class, "workOrderId", UUID.class, "action", String.class);
+            "parkedEventId",
+            UUID.class,
+            "handled",
+            int.class,
+            "workOrderId",
+            UUID.class,
+            "action",
+            String.class,
+            "refusal",
+            String.class,
+            "refusalDetail",
+            String.class);
 
     private ApiDocument() {}
 
