@@ -62,9 +62,9 @@
 @endfor
 @if(order.isOpen() && !page.line().candidates().invoices().isEmpty())@template.finance.invoices(frame = frame, order = order, line = page.line())@endif
 @if(!order.isOpen() && !page.shares().account().isEmpty() && frame.mayAct() && frame.mayMoveMoney())
+<h2>Correct the shares</h2>
 <div class="choices">
 <form id="shares" class="card" method="post" action="${frame.root()}/work-orders/account/${order.id().toString()}/shares">
-<h2>Correct the shares</h2>
 <p>This moves no money: ${money} stays with ${page.shares().account()}.</p>
 @template.part.formFields(frame = frame)
 <input type="hidden" name="account" value="${page.shares().account()}">

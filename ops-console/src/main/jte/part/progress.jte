@@ -17,9 +17,11 @@
 @if(standing == null)
 <div class="note warn"><p><strong>The state of this order is unknown without order-service.</strong> This page shows what the other services have recorded.</p></div>
 @elseif(item.isPaidAnotherWay())
-<div class="note settled good" id="standing">
+!{boolean fallsShort = page.received() != null && page.received().stream().anyMatch(invoice -> "UNDERPAID".equals(invoice.difference()));}
+<div class="note settled ${fallsShort ? "warn" : "good"}" id="standing">
 <p><strong>Paid outside Paysaga.</strong> Its payment page is closed, and ${order.reference()} takes no further payment.</p>
-<p>This mark moves no money. If you import your bank's statements, assign the transfer's line to the merchant under <a href="${frame.root()}/finance/open">Open items</a>, unless you already have.</p>
+@if(fallsShort)<p><strong>Its transfers fall short of the price.</strong> Remove the mark if it is no longer right.</p>
+@elseif(page.received() == null || page.received().isEmpty())<p>This mark moves no money. If you import your bank's statements, assign the transfer's line to the merchant under <a href="${frame.root()}/finance/open">Open items</a>, unless you already have.</p>@endif
 </div>
 @elseif(order.anotherWay() && "ALREADY_PAID".equals(order.reason()))
 <div class="note settled bad" id="standing">
@@ -70,10 +72,10 @@
 @endif
 @endfor
 @endfor
+@if(order != null && order.reference() != null)@template.part.received(frame = frame, invoices = page.received(), offersMark = item.mayBePaidAnotherWay())@endif
 @template.part.missing(missing = page.missing())
 </div>
 <div class="order">
-@if(order != null && order.reference() != null)@template.part.received(frame = frame, invoices = page.received())@endif
 <div class="summary card">
 <dl class="facts">
 @if(order != null)

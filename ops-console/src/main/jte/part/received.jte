@@ -10,7 +10,7 @@
 @else
 @for(var invoice : invoices)
 <div class="note received ${invoice.difference() == null ? "plain" : "warn"}">
-<p><strong>@if(invoice.orderId() == null)${invoice.reference()}@else<a href="${frame.root()}/orders/${invoice.orderId().toString()}">${invoice.reference()}</a>@endif: ${invoice.progress()} by transfer.</strong>@if(invoice.orderId() == null) No order with exactly this reference has asked for a payment yet.@endif</p>
+<p><strong>@if(invoice.orderId() == null)${invoice.reference()}@else<a href="${frame.root()}/orders/${invoice.orderId().toString()}">${invoice.reference()}</a>@endif: ${invoice.progress()} by transfer.</strong>@if(invoice.orderId() == null) No order with exactly this reference has asked for a payment yet.@elseif("ALSO_PAID_ONLINE".equals(invoice.difference())) The order itself is paid online, too.@endif</p>
 <ul>
 @for(var share : invoice.shares())
 <li><a href="${frame.root()}/work-orders/account/${share.workOrderId().toString()}">${Amounts.format(share.amount(), invoice.currency())}</a>, assigned @template.part.time(at = share.assignedAt())</li>

@@ -53,7 +53,10 @@ public enum WorkOrderKind {
     NOT_RECOVERED(null, "A recovery could not restore a published decision", WRITE_OFF),
     MISSING_AFTER_RECOVERY(null, "A restored order used a deposit or receipt that was lost", WRITE_OFF),
     EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF),
-    PROVIDER_KEY_REJECTED("console", "The provider rejects a merchant's key, so its card payments fail", WRITE_OFF),
+    PROVIDER_KEY_REJECTED(
+            "console",
+            "The provider rejects a merchant's key, so its card payments fail or its refunds wait",
+            WRITE_OFF),
     API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF),
     PAID_TWICE("order", "A reference may have been paid twice", WRITE_OFF),
     OTHER_SENDER("console", "Another program writes to a service's topic, and its events are applied", WRITE_OFF),

@@ -68,6 +68,11 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
                 steps.add(plan(random, pair));
             }
             steps.add(() -> pair.forEach(this::verify));
+            if (seed % 25 == 0) {
+                // Without these jobs, each assignment reads all earlier transfers.
+                steps.add(rollup::run);
+                steps.add(matching::run);
+            }
         }
         lines = suspend(entries);
 

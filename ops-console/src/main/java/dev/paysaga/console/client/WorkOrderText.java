@@ -130,7 +130,7 @@ public record WorkOrderText(
                                         + " on its page, just as it was reported as paid outside Paysaga.",
                         "Open the order, and check its attempts and your bank account. If two payments have arrived, return one. Then choose “Accept as is”.",
                         null);
-            case INVOICE_DIFFERENCE -> invoice(cause, "Bank transfers of " + amount + " were received for " + order);
+            case INVOICE_DIFFERENCE -> invoice(cause, "The bank transfers for " + order + " total " + amount);
             case ORDER_CHANGE_PROPOSED ->
                 new WorkOrderText(
                         switch (cause) {
@@ -158,11 +158,13 @@ public record WorkOrderText(
                     UNRELATED_TEXTS_PROPOSED,
                     WEBHOOK_PROPOSED -> general(kind, "Check the details below, then approve or reject it.", null);
             case LINE_SUSPENDED ->
-                new WorkOrderText(
-                        "A bank or provider statement has " + amount + " that no recorded payment explains.",
-                        "The money is set aside until you decide. If it is an open transfer that is suggested below, match the two. Otherwise check whose money it is and which invoices it pays, and choose “Assign the money”.",
-                        null,
-                        true);
+                "PAY_OUT".equals(item.action())
+                        ? new WorkOrderText("A statement line's " + amount + " was assigned.", "", null)
+                        : new WorkOrderText(
+                                "A bank or provider statement has " + amount + " that no recorded payment explains.",
+                                "The money is set aside until you decide. If it is an open transfer that is suggested below, match the two. Otherwise check whose money it is and which invoices it pays, and choose “Assign the money”.",
+                                null,
+                                true);
             case SETTLED_ELSEWHERE ->
                 new WorkOrderText(
                         "Stripe reports payments whose money stays at PayPal, so the proof of cash cannot check that money.",
@@ -190,7 +192,10 @@ public record WorkOrderText(
                 general(kind, "Fix the cause below. This closes by itself after the next backup.", null);
             case DISK_LOW -> general(kind, "Free some space, or enlarge the disk. This then closes by itself.", null);
             case PROVIDER_KEY_REJECTED ->
-                general(kind, "Enter a working key under Set-up. This then closes by itself.", null);
+                general(
+                        kind,
+                        "Enter a working key under Set-up. This then closes by itself. For a disabled provider account, have a developer follow the details below.",
+                        null);
             case API_KEY_EXPIRING ->
                 general(
                         kind,

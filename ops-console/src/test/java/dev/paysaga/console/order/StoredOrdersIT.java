@@ -91,7 +91,7 @@ class StoredOrdersIT extends LedgerServer {
                     .hasSize(10_002)
                     .last()
                     .asString()
-                    .endsWith(",INV-0,Paid");
+                    .endsWith(",INV-0,Paid,");
             assertThat(browser.get("/orders?q=INV-4711").body()).containsSubsequence(">INV-4711</a>", "N-4711");
         } finally {
             StubOrders.clear();

@@ -69,7 +69,7 @@ class RefundWorkOrdersIT extends LedgerServer {
                         "Dashboard refund re_2",
                         "Completed",
                         "10.00 EUR for refund &lt;R-1&gt;",
-                        "Payment elsewhere 1",
+                        "Manual refund 1",
                         "60.00 EUR",
                         "Yes, in the provider",
                         "2126-01-15",

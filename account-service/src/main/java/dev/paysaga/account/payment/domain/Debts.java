@@ -67,7 +67,7 @@ final class Debts {
         if (owed != 0) {
             return "the amount has changed";
         }
-        return unclear ? "a later refund may have been its retry" : "nothing is owed any more";
+        return unclear ? "a later refund may have been its retry" : "the debt was repaid, or a retry is under way";
     }
 
     private static @Nullable Kind kind(long owed, PaymentBalance balance) {

@@ -10,7 +10,7 @@ import java.util.UUID;
  * A reference that a bank line names, with its latest order.
  *
  * @param account the merchant's
- * @param transferred the sum of its shares without the doubtful ones, and at least 0
+ * @param transferred the sum of its shares without doubtful credits, and at least 0
  * @param received the sum of all its shares
  */
 public record Invoice(
@@ -30,7 +30,7 @@ public record Invoice(
         long transferred = Math.max(
                 0,
                 sums.receipts().stream()
-                        .filter(receipt -> receipt.basis() != Shares.Basis.DOUBTFUL)
+                        .filter(receipt -> receipt.amount() < 0 || receipt.basis() != Shares.Basis.DOUBTFUL)
                         .mapToLong(InvoiceSums.Receipt::amount)
                         .sum());
         return sums.orders().stream().findFirst().or(sums::priced).map(latest -> {

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record SuggestedShares(List<Invoice> named, long amount) {
 
-    /** For a form that an operator checks. Each invoice gets what it lacks, and the last one the rest. */
+    /** For a form that an operator checks. Each invoice gets what it lacks, or an equal part of a partial return. The last one gets the rest. */
     public Map<String, Long> forForm() {
         var shares = new LinkedHashMap<String, Long>();
         long left = Math.abs(amount);
         for (Invoice invoice : named) {
-            long share = invoice.equals(named.getLast()) ? left : Math.min(left, room(invoice));
+            long share = invoice.equals(named.getLast())
+                    ? left
+                    : Math.min(left, amount > 0 || isExact() ? room(invoice) : Math.abs(amount) / named.size());
             if (share > 0) {
                 shares.put(invoice.reference(), Long.signum(amount) * share);
             }
@@ -38,19 +40,23 @@ public record SuggestedShares(List<Invoice> named, long amount) {
      */
     public Shares assumed(@Nullable String note, Set<UUID> otherMoney) {
         boolean ruledOut = named.stream().anyMatch(invoice -> otherMoney.contains(invoice.orderId()));
-        if (named.size() > 1 && named.stream().mapToLong(this::room).sum() == Math.abs(amount)) {
+        if (named.size() > 1 && isExact()) {
             return shares(ruledOut, forForm());
         }
         return named.stream()
                 .filter(invoice -> named.size() == 1 || invoice.reference().equals(note))
                 .findAny()
                 .or(() -> named.stream()
-                        .filter(invoice -> room(invoice) == Math.abs(amount))
+                        .filter(invoice -> room(invoice) == amount)
                         .findFirst())
                 .map(invoice -> shares(ruledOut || mayBeMore(invoice), Map.of(invoice.reference(), amount)))
                 .orElseGet(() -> named.isEmpty()
                         ? shares(false, note == null ? Map.of() : Map.of(note, amount))
                         : shares(true, forForm()));
+    }
+
+    private boolean isExact() {
+        return named.stream().mapToLong(this::room).sum() == Math.abs(amount);
     }
 
     /** Whether the line may pay something else, or pay it too. A bare number can be a year. */

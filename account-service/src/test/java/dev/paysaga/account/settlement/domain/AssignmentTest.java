@@ -172,6 +172,7 @@ class AssignmentTest {
             Thanks       | NEW-1     | 60   | {}                   | ASSUMED {NEW-1=60}
             XH-1, XH-1-2 | XH-1      | 100  | {XH-1=60, XH-1-2=40} | ASSUMED {XH-1=60, XH-1-2=40}
             XH-1-2, XH-1 | XH-1      | 70   | {XH-1-2=40, XH-1=30} | DOUBTFUL {XH-1=70}
+            XH-1, XH-1-2 |           | -60  | {XH-1=-30, XH-1-2=-30} | DOUBTFUL {XH-1=-30, XH-1-2=-30}
             XH-1, XH-1-2 |           | 99   | {XH-1=60, XH-1-2=39} | DOUBTFUL {XH-1=60, XH-1-2=39}
             """)
     void a_text_suggests_shares(String text, @Nullable String note, long amount, String inForm, String withoutShares) {

@@ -43,7 +43,7 @@ public record ProviderKey(
         if (!isActive()) {
             return "Stripe rejects the API key of the disabled provider account " + providerAccountId + " of merchant "
                     + merchantId
-                    + ", so refunds for its earlier payments wait. Give that provider account a working key."
+                    + ", so refunds for its earlier payments wait. Send a working key to POST /v1/provider-accounts/{id}/secrets."
                     + " If the Stripe account no longer exists, add this id to account.cards.closed-accounts: unsent refunds then fail, and staff can repay them.";
         }
         return "Stripe rejects the API key of merchant " + merchantId
