@@ -241,6 +241,9 @@ public final class OrderService {
         }
         return inTransaction(() -> {
             LockedOrders orders = deadlineStore.lockOverdue(states, cards, delivery.behind(), batch);
+            if (orders.all().isEmpty()) {
+                return false;
+            }
             var announcements = new ArrayList<Announcement>();
             var stuck = new ArrayList<UUID>();
             for (Order order : orders.all()) {
