@@ -78,6 +78,15 @@ public final class ActionService {
         actions.answer(command.id(), status, null);
     }
 
+    /** Sends the command as a DELETE. Only a success is recorded, because the retry of a recorded action is a POST. */
+    public Reply<?> delete(Command command, Operator operator) {
+        Reply<JsonNode> reply = services.delete(command.service(), command.path(), JsonNode.class, operator.token());
+        if (reply.value() != null) {
+            recordDone(command, operator, reply.status());
+        }
+        return reply;
+    }
+
     /** Records a command without calling the service yet. */
     void record(Command command, Operator operator, @Nullable UUID batch) {
         actions.insert(

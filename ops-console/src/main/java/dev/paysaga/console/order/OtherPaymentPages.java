@@ -5,7 +5,6 @@ import dev.paysaga.console.action.ActionService.Command;
 import dev.paysaga.console.action.RecordedAction;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
-import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.saga.web.Problem;
 import java.util.List;
@@ -21,7 +20,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.view.RedirectView;
-import tools.jackson.databind.JsonNode;
 
 /** Marks an order's reference as paid outside Paysaga, such as by bank transfer, and removes that mark. */
 @Controller
@@ -31,15 +29,12 @@ public class OtherPaymentPages {
     private final Pages pages;
     private final ActionService actions;
     private final OrderReader orders;
-    private final ServiceClient services;
     private final Receipts receipts;
 
-    OtherPaymentPages(
-            Pages pages, ActionService actions, OrderReader orders, ServiceClient services, Receipts receipts) {
+    OtherPaymentPages(Pages pages, ActionService actions, OrderReader orders, Receipts receipts) {
         this.pages = pages;
         this.actions = actions;
         this.orders = orders;
-        this.services = services;
         this.receipts = receipts;
     }
 
@@ -101,11 +96,7 @@ public class OtherPaymentPages {
                 id,
                 "Remove the mark of " + orders.order(id).number(),
                 note);
-        Reply<JsonNode> reply = services.delete(
-                command.service(),
-                command.path(),
-                JsonNode.class,
-                Operator.current().token());
+        Reply<?> reply = actions.delete(command, Operator.current());
         if (reply.value() == null) {
             throw reply.isAnswered()
                     ? Problem.of(HttpStatus.CONFLICT, "mark-not-removed", String.valueOf(reply.problem()))
@@ -114,7 +105,7 @@ public class OtherPaymentPages {
                             "item-unavailable",
                             "order-service " + reply.problem() + ". Reload this page to try again.");
         }
-        actions.recordDone(command, Operator.current(), reply.status());
+
         return new RedirectView("/orders/" + id + "?done=" + key, true);
     }
 

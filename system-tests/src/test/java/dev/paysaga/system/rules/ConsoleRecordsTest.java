@@ -135,6 +135,8 @@ final class ConsoleRecordsTest {
         response("PaymentItem", "account", "get /v1/payments/{orderId}");
         response("LineItem", "account", "get /v1/statement-lines/{lineId}");
         response("CandidateItem$Page", "account", "get /v1/statement-lines/{lineId}/candidates");
+        response("ShareCalls$Shares", "account", "get /v1/statement-lines/{lineId}/shares");
+        response("Receipts$Page", "account", "post /v1/invoice-searches");
         response("SourceItem$Page", "account", "get /v1/statement-sources");
         response("SourceItem", "account", "get /v1/statement-sources/{name}");
         response("LineItem$Page", "account", "get /v1/statement-sources/{name}/lines");
