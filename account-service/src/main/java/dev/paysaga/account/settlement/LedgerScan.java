@@ -32,6 +32,9 @@ final class LedgerScan {
 
     private static final int PAGE_SIZE = 1000;
 
+    /** In transactions. A source without transfers keeps up too, because each assignment reads the ledger from its position. */
+    private static final long MOST_BEHIND = 1000;
+
     private static final String PAGE =
             """
             with page as (
@@ -110,7 +113,7 @@ final class LedgerScan {
         Optional<Cursor> next = page.size() < PAGE_SIZE
                 ? Optional.empty()
                 : Optional.of(page.getLast().cursor());
-        if (!page.isEmpty()) {
+        if (!page.isEmpty() || Long.parseLong(after.settled()) - Long.parseLong(after.tx()) > MOST_BEHIND) {
             jdbc.sql("""
                     update source_progress set upto_all = least(:settled::xid8, :tx::xid8), upto = greatest(upto, least(:settled::xid8, :tx::xid8))
                     where source = :source and upto_all <> least(:settled::xid8, :tx::xid8)
