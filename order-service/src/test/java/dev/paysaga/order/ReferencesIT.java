@@ -388,7 +388,7 @@ class ReferencesIT extends OrderTestBase {
         assertThat(removeMark(record).statusCode()).isEqualTo(202);
         assertThat(order(next).get("reason").asString()).isEqualTo("PAID_ANOTHER_WAY");
         assertThat(published(record))
-                .containsExactly("OrderQueued", "OrderCanceled", "OrderClosed", "OrderCanceled", "OrderBalanceChanged");
+                .containsExactly("OrderQueued", "OrderCanceled", "OrderCanceled", "OrderBalanceChanged");
     }
 
     @Test

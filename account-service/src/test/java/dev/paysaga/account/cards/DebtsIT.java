@@ -177,7 +177,8 @@ class DebtsIT extends CardTestBase {
 
         awaitDebts(order, "REFUND_OWED T-1 300");
         resolve(order, "PAY_OUT").expectStatus().isOk();
-        awaitBalance(700);
+        assertThat(merchantBalance()).isEqualTo(700);
+        assertThat(stripe.books().net("EUR")).isEqualTo(1000);
     }
 
     @Test

@@ -14,6 +14,10 @@ import tools.jackson.databind.JsonNode;
 /** Bank lines that name an invoice of 10.00, assigned over HTTP or by commands. */
 class InvoiceLinesIT extends SettlementTestBase {
 
+    InvoiceLinesIT() {
+        super("EUR");
+    }
+
     @Test
     void the_line_of_an_expired_invoice_waits_until_its_reference_is_held() {
         expire(invoice());
@@ -115,7 +119,6 @@ class InvoiceLinesIT extends SettlementTestBase {
     }
 
     private UUID invoice() {
-        currency = "EUR";
         createSources(0);
         UUID order = newOrder();
         poll(StockReserved.newBuilder(byCard(order, merchant, 1000))

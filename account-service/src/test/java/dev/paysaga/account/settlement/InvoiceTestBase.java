@@ -21,8 +21,11 @@ abstract class InvoiceTestBase extends SettlementTestBase {
     @Autowired
     private InvoiceJob job;
 
+    InvoiceTestBase() {
+        super("EUR");
+    }
+
     void openShop() {
-        currency = "EUR";
         createSources(0);
         open("w", "WALLET", currency);
         deposit("w", "funds", 9_000_000_001L).expectStatus().isCreated();

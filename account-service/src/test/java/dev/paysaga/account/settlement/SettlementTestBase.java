@@ -46,7 +46,16 @@ public abstract class SettlementTestBase extends CardTestBase {
 
     protected final String bank = "bank-" + UUID.randomUUID().toString().substring(0, 8);
     protected final String provider = "stripe-" + bank;
-    protected String currency = CURRENCIES.next();
+    protected String currency;
+
+    protected SettlementTestBase() {
+        this(CURRENCIES.next());
+    }
+
+    /** For tests that need no currency of their own. */
+    SettlementTestBase(String currency) {
+        this.currency = currency;
+    }
 
     @AfterEach
     void check_ledger() {
