@@ -49,7 +49,7 @@ public class OtherPaymentPages {
     /**
      * Accepted does not mean recorded, since the payer may be paying the page. So this leads to a page that follows the outcome.
      *
-     * @param workOrder of the bank line on whose page the operator started
+     * @param workOrder of the bank line on whose page the operator started; only forms of release 0.6.0 send it
      */
     @PostMapping
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")

@@ -75,7 +75,7 @@ public final class Cancellation {
             return ", and the payer had just paid it. If both payments arrive, return one of them.";
         }
         if (siblings.markRemoved()) {
-            return ", and marked it as paid at the time. That mark was removed, so a new attempt is safe.";
+            return ", and marked it as paid at the time. That mark was removed. Check for bank transfers before you charge the payer.";
         }
         if (siblings.instructions() instanceof CardProgress.Instructions open) {
             return ". It is not paid yet, but its voucher or bank instructions can take money until "

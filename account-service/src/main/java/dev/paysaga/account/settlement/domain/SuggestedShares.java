@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suggests a line's shares. This is the only use of its text for invoices: afterwards the stored shares count.
+ * Suggests a line's shares from its text. After the assignment, only the stored shares count.
  *
  * @param named the invoices of one merchant that the line names, in that order
  * @param amount of the line
