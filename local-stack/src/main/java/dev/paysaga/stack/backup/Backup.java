@@ -88,6 +88,12 @@ final class Backup implements AutoCloseable {
         return dumps.expectedBytes();
     }
 
+    /** See {@link Restic#makeRoom}. One disk may have to hold both the dumps and their stored copy. */
+    boolean makeRoom(long expectedBytes) throws IOException, InterruptedException, SQLException {
+        discard();
+        return restic.makeRoom(dumps.installation(), DiskGuard.KEPT_FREE + 2 * expectedBytes);
+    }
+
     /** Backs up the running system. */
     Restic.Entry store(long expectedBytes) throws IOException, InterruptedException, SQLException {
         discard();

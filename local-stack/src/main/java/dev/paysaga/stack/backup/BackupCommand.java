@@ -140,11 +140,25 @@ public final class BackupCommand extends PaysagaCommand {
     private Restic.Entry store(PaymentSystem system, Backup backup)
             throws IOException, InterruptedException, SQLException {
         long bytes = backup.expectedBytes();
+        if (every != null) {
+            makeRoom(backup, bytes);
+        }
         record(system, DUMPS, bytes, true);
         try {
             return backup.store(bytes);
         } finally {
             record(system, DUMPS, bytes, false);
+        }
+    }
+
+    private void makeRoom(Backup backup, long bytes) throws InterruptedException, SQLException {
+        try {
+            if (backup.makeRoom(bytes)) {
+                note("The backups' disk is almost full. Only the newest, daily and monthly backups were kept.");
+            }
+        } catch (IOException | StackFailure e) {
+            // The backup may still fit.
+            note(String.valueOf(e.getMessage()));
         }
     }
 

@@ -19,7 +19,7 @@ record DiskGuard(LongSupplier free) {
     private static final long GIB = 1L << 30;
 
     /** Below this, {@code /status} fails. */
-    private static final long KEPT_FREE = GIB;
+    static final long KEPT_FREE = GIB;
 
     private static final long MEASURE_EVERY_MILLIS = 100;
 

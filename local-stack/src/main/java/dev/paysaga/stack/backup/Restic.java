@@ -29,6 +29,7 @@ final class Restic {
     private static final int WRONG_PASSWORD = 12;
 
     private static final int HOURS_OF_A_WEEK = 168;
+    private static final int KEPT_ON_A_FULL_DISK = 6;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
@@ -153,15 +154,34 @@ final class Restic {
 
     /** Keeps all backups of two days, then one a day for a month, and one a month for a year. Those of other data all stay. */
     Program deleteOld(String installation) throws IOException, InterruptedException {
-        return run(
-                "forget",
-                HOST,
-                "--tag=" + installation,
-                "--quiet",
-                "--prune",
-                "--keep-within=2d",
-                "--keep-daily=30",
-                "--keep-monthly=12");
+        return forget(installation, "--keep-within=2d", "--prune");
+    }
+
+    /**
+     * Keeps only the newest backups of the two days, if the repository's disk is short of space. {@link #deleteOld} would free nothing,
+     * because restic counts the days from the newest backup.
+     *
+     * @return whether the disk had less than the needed bytes
+     */
+    boolean makeRoom(String installation, long needed) throws IOException, InterruptedException {
+        long free = storage.freeBytes();
+        if (free >= needed) {
+            return false;
+        }
+        String failure = "Cannot delete backups to make room";
+        unlock();
+        forget(installation, "--keep-last=" + KEPT_ON_A_FULL_DISK).orFail(failure);
+        // "forget --prune" skips this if it forgets nothing, but a stopped backup also leaves data.
+        // Repacking writes before it deletes.
+        run("prune", "--quiet", "--max-repack-size=" + free / 2).orFail(failure);
+        return true;
+    }
+
+    private Program forget(String installation, String... options) throws IOException, InterruptedException {
+        List<String> command =
+                command("forget", HOST, "--tag=" + installation, "--quiet", "--keep-daily=30", "--keep-monthly=12");
+        command.addAll(List.of(options));
+        return Program.run(command, environment());
     }
 
     /**

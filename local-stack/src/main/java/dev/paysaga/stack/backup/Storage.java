@@ -2,6 +2,7 @@ package dev.paysaga.stack.backup;
 
 import dev.paysaga.stack.processes.StackFailure;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +35,13 @@ record Storage(Map<String, String> settings, Path ssh) {
         } catch (IOException missing) {
             return true;
         }
+    }
+
+    /** On the repository's disk. Remote storage does not report it, and counts as unlimited. */
+    long freeBytes() throws IOException {
+        FileStore disk = folder() instanceof Path folder ? Files.getFileStore(folder) : null;
+        // Some network file systems report a size of zero.
+        return disk == null || disk.getTotalSpace() == 0 ? Long.MAX_VALUE : disk.getUsableSpace();
     }
 
     /** Restic takes every address without a kind for a folder, and would create it inside the container. */

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -122,6 +123,36 @@ final class RemoteStorageIT {
     }
 
     @Test
+    void a_full_disk_keeps_the_newest_and_the_daily_backups_and_those_of_other_data() throws Exception {
+        Path repository = temp.resolve("repository");
+        Restic restic = restic(new Storage(Map.of("RESTIC_REPOSITORY", repository.toString()), temp), "first");
+        restic.create();
+        Path dump = folder("data").resolve("dump");
+        var random = new Random(1);
+        var content = new byte[100_000];
+        var stored = new ArrayList<Restic.Entry>();
+        for (int hour : List.of(-30, -2, 1, 2, 3, 4, 5, 6, 7, 8, 9)) {
+            random.nextBytes(content);
+            Files.write(dump, content);
+            Instant time = Instant.parse("2026-12-10T00:00:00Z").plus(Duration.ofHours(hour));
+            stored.add(restic.store(dump.getParent(), time, hour == 1 ? "other" : "one"));
+        }
+        long before = bytesIn(repository);
+
+        assertThat(restic.makeRoom("one", 1)).isFalse();
+        assertThat(restic.deleteOld("one").exitCode()).isZero();
+        assertThat(restic.list()).isEqualTo(stored);
+
+        assertThat(restic.makeRoom("one", Long.MAX_VALUE)).isTrue();
+        stored.subList(3, 5).clear();
+        assertThat(restic.list()).isEqualTo(stored);
+        assertThat(before - bytesIn(repository)).isGreaterThan(2L * content.length);
+        Files.delete(dump);
+        restic.fetch(stored.getLast(), dump.getParent());
+        assertThat(dump).hasBinaryContent(content);
+    }
+
+    @Test
     void rclone_is_refused_by_name() throws IOException {
         Restic restic = restic(new Storage(Map.of("RESTIC_REPOSITORY", "rclone:drive:paysaga"), temp), "first");
 
@@ -204,6 +235,14 @@ final class RemoteStorageIT {
 
     private Path folder(String name) throws IOException {
         return Files.createDirectories(temp.resolve(name));
+    }
+
+    private static long bytesIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
     }
 
     private static int freePort() throws IOException {
