@@ -133,8 +133,9 @@ final class ServerIT {
     void a_backup_under_load_is_restored_on_another_server() throws IOException {
         assertThat(SERVER.shell("./paysaga restore").output()).contains("This server has data");
 
-        loseTheServer(1, 15, () -> {
-            SERVER.succeed("cd '%s' && rm -r secrets server.env backup.env local-ca.crt".formatted(SERVER.state));
+        loseTheServer(1, 15, "restore", () -> {
+            SERVER.succeed(
+                    "cd '%s' && rm -r secrets last-start server.env backup.env local-ca.crt".formatted(SERVER.state));
             assertRefused("wrong", "The passphrase does not open");
             SERVER.succeed(
                     "cd '%s' && cp -a backups intact && for f in backups/data/*/*; do chmod u+w $f; printf damage | dd of=$f bs=1 seek=40 conv=notrunc; done"
@@ -153,7 +154,7 @@ final class ServerIT {
     @Test
     @Order(3)
     void a_later_backup_is_restored_too_and_ten_minutes_of_load_fit_the_memory_limits() throws IOException {
-        loseTheServer(3, 600, () -> {});
+        loseTheServer(3, 600, "restore --build", () -> {});
     }
 
     @Test
@@ -200,7 +201,8 @@ final class ServerIT {
     }
 
     /** Backs up under load, goes on ordering, deletes every volume, and restores. */
-    private static void loseTheServer(int seed, int seconds, Runnable beforeRestore) throws IOException {
+    private static void loseTheServer(int seed, int seconds, String restore, Runnable beforeRestore)
+            throws IOException {
         String merchant = "seed-" + seed;
         String ownKey = SERVER.createKey(merchant);
         ServerLoad load;
@@ -239,7 +241,7 @@ final class ServerIT {
         SERVER.deleteContainersAndVolumes();
         beforeRestore.run();
         Instant begin = Instant.now();
-        String restored = SERVER.succeed("echo ' " + passphrase + " ' | ./paysaga restore");
+        String restored = SERVER.succeed("echo ' " + passphrase + " ' | ./paysaga " + restore);
         System.out.printf(
                 "Seed %d: %s orders, backup %d s, restore %d s%n",
                 seed,

@@ -204,6 +204,18 @@ final class ServerUpgradeIT {
 
     @Test
     @Order(8)
+    void kafka_is_replaced_as_the_runbook_describes() throws Exception {
+        withOrders("new-kafka", () -> {
+            SERVER.succeed(
+                    "docker rm --force paysaga-test-server-kafka-1 && docker volume rm paysaga-test-server_kafka");
+            // Here, the volume is a folder of the small disk, whose files Docker leaves.
+            SERVER.succeed("find \"$SMALL_DISK/kafka\" -mindepth 1 -delete && ./paysaga up");
+            SERVER.awaitStatus(200, WAIT);
+        });
+    }
+
+    @Test
+    @Order(9)
     void a_lost_server_is_restored_from_remote_storage() throws Exception {
         String storage = AROUND.startStorage();
         Files.writeString(SERVER.state.resolve("backup.env"), storage);
