@@ -28,6 +28,27 @@ class SharesIT extends InvoiceTestBase {
     }
 
     @Test
+    void a_source_without_transfers_keeps_up_with_the_ledger_so_that_assignments_read_little() {
+        matching.run();
+        jdbc.sql("do $$ begin for i in 1..1100 loop perform pg_current_xact_id(); commit; end loop; end $$")
+                .update();
+        long now = jdbc.sql("select pg_current_xact_id()::text::bigint")
+                .query(Long.class)
+                .single();
+        order("A-1", 6000, true);
+
+        eventually(() -> {
+            rollup.run();
+            matching.run();
+            assertThat(jdbc.sql("select upto_all::text::bigint from source_progress where source = ?")
+                            .param(provider)
+                            .query(Long.class)
+                            .single())
+                    .isGreaterThanOrEqualTo(now - 1000);
+        });
+    }
+
+    @Test
     void a_correction_moves_the_work_order_and_shows_in_the_journal() {
         mark(newOrder(), "A-1", 6000, false);
         mark(newOrder(), "B-1", 4000, false);
