@@ -29,7 +29,7 @@ final class Restic {
     private static final int WRONG_PASSWORD = 12;
 
     private static final int HOURS_OF_A_WEEK = 168;
-    private static final int KEPT_ON_A_FULL_DISK = 6;
+    private static final int HOURS_KEPT_ON_A_FULL_DISK = 6;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
@@ -158,7 +158,7 @@ final class Restic {
     }
 
     /**
-     * Keeps only the newest backups of the two days, if the repository's disk is short of space. {@link #deleteOld} would free nothing,
+     * Keeps a few hourly backups instead of all of two days, if the repository's disk is short of space. {@link #deleteOld} would free nothing,
      * because restic counts the days from the newest backup.
      *
      * @return whether the disk had less than the needed bytes
@@ -170,10 +170,11 @@ final class Restic {
         }
         String failure = "Cannot delete backups to make room";
         unlock();
-        forget(installation, "--keep-last=" + KEPT_ON_A_FULL_DISK).orFail(failure);
+        forget(installation, "--keep-hourly=" + HOURS_KEPT_ON_A_FULL_DISK).orFail(failure);
         // "forget --prune" skips this if it forgets nothing, but a stopped backup also leaves data.
-        // Repacking writes before it deletes.
-        run("prune", "--quiet", "--max-repack-size=" + free / 2).orFail(failure);
+        // Repacking writes before it deletes, so it may use little of the databases' reserve.
+        long spare = Math.max((free - DiskGuard.KEPT_FREE) / 2, free / 20);
+        run("prune", "--quiet", "--max-repack-size=" + spare).orFail(failure);
         return true;
     }
 
