@@ -5,8 +5,8 @@ set -euo pipefail
 
 target=$1
 shift
-mapfile -d '' found < <(find "$@" -ignore_readdir_race -type d -name keys -printf '%h\0')
-wait $!
+shopt -s lastpipe
+find "$@" -ignore_readdir_race -type d -name keys -printf '%h\0' | mapfile -d '' found
 
 for repository in "${found[@]}"; do
     [[ -f $repository/config && -d $repository/snapshots ]] || continue
