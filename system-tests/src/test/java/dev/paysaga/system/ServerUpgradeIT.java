@@ -61,19 +61,30 @@ final class ServerUpgradeIT {
         }
     }
 
+    /** On a server of its own, which the next test deletes. */
+    @Test
+    @Order(0)
+    void the_last_release_is_upgraded_within_the_memory_limits_for_4_gb() throws IOException {
+        install(Release.all().getLast());
+
+        withOrders(
+                "last-release",
+                () -> assertThat(SERVER.succeed("git merge --quiet --ff-only next && ./paysaga upgrade"))
+                        .contains("Upgraded."));
+
+        SERVER.awaitStatus(200, WAIT);
+        assertLimitsFit4Gb();
+        assertThat(SERVER.succeed("docker inspect --format '{{.Name}} {{.RestartCount}} {{.State.OOMKilled}}' "
+                                + Server.all("ps --all"))
+                        .lines())
+                .allMatch(container -> container.endsWith(" 0 false"));
+        assertThat(SERVER.succeed("./paysaga reconcile")).contains("no difference");
+    }
+
     @Test
     @Order(1)
     void a_server_of_0_4_0_survives_git_pull_and_a_reboot() throws Exception {
-        Files.createDirectories(CHECKOUT);
-        SERVER.deleteContainersAndVolumes();
-        AROUND.delete();
-        SERVER.succeed("""
-                rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete && chown 0:0 .
-                git init --quiet && git fetch --quiet '%s' HEAD && git tag next FETCH_HEAD
-                git checkout --quiet --detach %s
-                """.formatted(Repository.ROOT, RELEASE.commit()));
-        AROUND.create();
-        SERVER.succeed("./paysaga install --no-approval-limits --domain " + Server.DOMAIN);
+        install(RELEASE);
 
         withOrders("reboot", () -> {
             SERVER.succeed("git merge --quiet --ff-only next");
@@ -126,11 +137,7 @@ final class ServerUpgradeIT {
         SERVER.awaitStatus(200, WAIT);
         assertThat(SERVER.succeed("docker image ls --quiet paysaga-test-server/previous"))
                 .isBlank();
-        assertThat(SERVER.succeed("docker inspect --format '{{.HostConfig.Memory}}' " + Server.all("ps"))
-                        .lines()
-                        .mapToLong(Long::parseLong)
-                        .sum())
-                .isLessThanOrEqualTo(3584L << 20);
+        assertLimitsFit4Gb();
     }
 
     @Test
@@ -236,6 +243,29 @@ final class ServerUpgradeIT {
     /** JUnit runs a nested class after the methods above. */
     @Nested
     final class Mistakes extends ServerMistakes {}
+
+    /** Replaces the server. In its checkout, the tag {@code next} is the repository's HEAD. */
+    private static void install(Release release) throws IOException {
+        Files.createDirectories(CHECKOUT);
+        SERVER.deleteContainersAndVolumes();
+        AROUND.delete();
+        LOADS.clear();
+        SERVER.succeed("""
+                rm -rf "$PAYSAGA_STATE" && find . -mindepth 1 -delete && chown 0:0 .
+                git init --quiet && git fetch --quiet '%s' HEAD && git tag next FETCH_HEAD
+                git checkout --quiet --detach %s
+                """.formatted(Repository.ROOT, release.commit()));
+        AROUND.create();
+        SERVER.succeed("./paysaga install --no-approval-limits --domain " + Server.DOMAIN);
+    }
+
+    private static void assertLimitsFit4Gb() {
+        assertThat(SERVER.succeed("docker inspect --format '{{.HostConfig.Memory}}' " + Server.all("ps"))
+                        .lines()
+                        .mapToLong(Long::parseLong)
+                        .sum())
+                .isLessThanOrEqualTo(3584L << 20);
+    }
 
     private static void assertUpgradeGoesBack(String cause) {
         String before = containers();
