@@ -43,7 +43,10 @@ final class ShortSession {
     }
 
     static void addUsualTimeout(Map<String, Object> settings) {
-        if (!isSetByBroker(settings)) {
+        String heartbeat = String.valueOf(settings.getOrDefault(HEARTBEAT_INTERVAL_MS_CONFIG, 0))
+                .strip();
+        // Kafka refuses a session that is not longer than the heartbeat's interval.
+        if (!isSetByBroker(settings) && Integer.parseInt(heartbeat) < Integer.parseInt(USUAL_TIMEOUT_MS)) {
             settings.putIfAbsent(SESSION_TIMEOUT_MS_CONFIG, USUAL_TIMEOUT_MS);
         }
     }
@@ -64,7 +67,7 @@ final class ShortSession {
         }
         log.warn(
                 "Kafka refuses the short session of {}, so a dead replica is noticed after 10 s instead of 2."
-                        + " Set group.min.session.timeout.ms=2000 on the brokers, or remove saga.takeover.quick",
+                        + " Set group.min.session.timeout.ms=2000 on the brokers and restart this service, or remove saga.takeover.quick",
                 container.getGroupId());
         container.stop();
         inUse = false;

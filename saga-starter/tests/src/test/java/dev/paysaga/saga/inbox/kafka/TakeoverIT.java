@@ -22,6 +22,7 @@ final class TakeoverIT {
             the usual one after a refusal         | 10000 | fetch.min.bytes       | 1
             the application's own timeout         |  7000 | session.timeout.ms    | 7000
             the usual one with an own heartbeat   | 10000 | heartbeat.interval.ms | 2500
+            Kafka's default with a slow heartbeat | 45000 | heartbeat.interval.ms | 10000
             the broker's with Kafka 4's protocol  | 10000 | group.protocol        | consumer
             """)
     void a_service_with_quick_takeover_consumes_with(String session, String admitted, String setting, String value) {
