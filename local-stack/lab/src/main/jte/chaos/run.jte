@@ -55,7 +55,7 @@ The <a href="#differences">differences</a> name each event, transfer or order th
 <li><i class="dot ${series}"></i>${series.text()}</li>
 @endfor
 <li><i class="fault"></i>fault</li>
-<li><i class="recovery"></i>recovery, until a new order is paid</li>
+<li><i class="recovery"></i>recovery, until new orders complete</li>
 </ul>
 @for(var plot : page.plots())
 @template.chaos.plot(plot = plot)
