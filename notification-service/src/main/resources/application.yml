@@ -32,6 +32,8 @@ management:
   endpoint.health.show-details: always
 
 saga:
+  database:
+    read-committed: true
   admission:
     other-senders: park-unless-upgraded
     unknown-types: park

@@ -64,6 +64,10 @@ final class TwoReplicasIT {
     @BeforeAll
     static void startOther() throws Exception {
         database = PostgresServer.shared().createDatabase("order");
+        // The service must override this default, with which two orders of one reference would both start.
+        PostgresServer.shared()
+                .administer(
+                        "alter database " + database.name() + " set default_transaction_isolation = 'repeatable read'");
         other = replica();
     }
 

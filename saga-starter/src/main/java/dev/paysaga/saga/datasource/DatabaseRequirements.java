@@ -30,23 +30,26 @@ final class DatabaseRequirements {
                            ('application_name', 'client_encoding', 'datestyle', 'timezone', 'extra_float_digits')),
                    setting <> '0',
                    current_setting('synchronous_commit') = 'off'
-                       or current_setting('synchronous_commit') = 'local' and current_setting('synchronous_standby_names') <> ''
+                       or current_setting('synchronous_commit') = 'local' and current_setting('synchronous_standby_names') <> '',
+                   upper(current_setting('transaction_isolation'))
               from pg_settings where name = 'idle_in_transaction_session_timeout'
             """;
 
     /** @param location identifies server, database and schema */
-    private record Session(String location, boolean gotOptions, boolean limitsIdleTransactions) {}
+    private record Session(String location, boolean gotOptions, boolean limitsIdleTransactions, String isolation) {}
 
     private DatabaseRequirements() {}
 
-    static void checkDirect(DataSource pool) {
+    static void checkDirect(DataSource pool, boolean needsReadCommitted) {
         Session session = inspect(pool);
         Assert.state(session == null || session.gotOptions(), NEEDS_DIRECT_URL);
+        checkIsolation(session, needsReadCommitted);
     }
 
-    static void checkPooled(DataSource pool, DataSource direct, Duration idleTimeout) {
+    static void checkPooled(DataSource pool, DataSource direct, Duration idleTimeout, boolean needsReadCommitted) {
         Session unpooled = inspect(direct);
         Session pooled = inspect(pool);
+        checkIsolation(pooled, needsReadCommitted);
         if (pooled == null || unpooled == null) {
             return;
         }
@@ -59,6 +62,18 @@ final class DatabaseRequirements {
                 "Behind a pooler, the service's role needs a time-out, or a paused replica keeps its locks. As that role, run"
                         + " \"alter role current_user set idle_in_transaction_session_timeout = "
                         + idleTimeout.toMillis() + "\", then reconnect the pooler");
+    }
+
+    /** At a stricter level, a transaction that has waited for an advisory lock does not see what the lock's last holder wrote. */
+    private static void checkIsolation(@Nullable Session session, boolean needsReadCommitted) {
+        if (session == null || session.isolation().endsWith("COMMITTED")) {
+            return;
+        }
+        String advice = "Transactions default to " + session.isolation() + ", but Paysaga's locks need READ COMMITTED."
+                + " Remove the level from spring.datasource. As the service's role, run"
+                + " \"alter role current_user set default_transaction_isolation = 'read committed'\", then reconnect any pooler";
+        Assert.state(!needsReadCommitted, advice);
+        LOG.warn(advice);
     }
 
     /** Null if the database is unavailable, which Flyway then retries or reports. */
@@ -75,7 +90,7 @@ final class DatabaseRequirements {
             if (row.getBoolean(4)) {
                 LOG.warn("Set synchronous_commit = on: otherwise a crash or failover can lose accepted requests");
             }
-            return new Session(row.getString(1), row.getBoolean(2), row.getBoolean(3));
+            return new Session(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getString(5));
         } catch (SQLException e) {
             if (String.valueOf(e.getMessage()).contains("unsupported startup parameter")) {
                 throw new IllegalStateException(NEEDS_DIRECT_URL, e);

@@ -35,7 +35,7 @@ import org.springframework.util.Assert;
  */
 @AutoConfiguration(before = DataSourceAutoConfiguration.class)
 @ConditionalOnMissingBean(DataSource.class)
-@EnableConfigurationProperties(DataSourceProperties.class)
+@EnableConfigurationProperties({DataSourceProperties.class, DatabaseProperties.class})
 public final class LaneDataSourceAutoConfiguration {
 
     /** The socket time-out, as a multiple of {@link #idleTransactionTimeout}. */
@@ -83,6 +83,9 @@ public final class LaneDataSourceAutoConfiguration {
         Duration idle = idleTransactionTimeout(environment);
         if (directUrl(environment).isEmpty()) {
             addOption(pool, "-c idle_in_transaction_session_timeout=" + idle.toMillis());
+            if (needsReadCommitted(environment)) {
+                addOption(pool, "-c default_transaction_isolation=read\\ committed");
+            }
         } else {
             // A pooler refuses session options, and may use another session for each transaction.
             pool.getDataSourceProperties().putIfAbsent("prepareThreshold", "0");
@@ -102,6 +105,12 @@ public final class LaneDataSourceAutoConfiguration {
         Properties driver = Driver.parseURL(pool.getJdbcUrl(), pool.getDataSourceProperties());
         return driver != null
                 && driver.getProperty(PGProperty.PG_HOST.getName(), "").contains(",");
+    }
+
+    private static boolean needsReadCommitted(Environment environment) {
+        return Binder.get(environment)
+                .bindOrCreate("saga.database", DatabaseProperties.class)
+                .readCommitted();
     }
 
     /** Empty unless the pools connect through a pooler. */
@@ -164,7 +173,7 @@ public final class LaneDataSourceAutoConfiguration {
             }
             String url = directUrl(environment);
             if (url.isEmpty()) {
-                DatabaseRequirements.checkDirect(pool);
+                DatabaseRequirements.checkDirect(pool, needsReadCommitted(environment));
                 return;
             }
             var direct = new SimpleDriverDataSource(new MultiHostDriver(), url, pool.getUsername(), pool.getPassword());
@@ -173,7 +182,8 @@ public final class LaneDataSourceAutoConfiguration {
             // The check recognizes a direct connection by this option.
             driver.setProperty(OPTIONS, "-c idle_in_transaction_session_timeout=0");
             direct.setConnectionProperties(driver);
-            DatabaseRequirements.checkPooled(pool, direct, idleTransactionTimeout(environment));
+            DatabaseRequirements.checkPooled(
+                    pool, direct, idleTransactionTimeout(environment), needsReadCommitted(environment));
             if (!environment.containsProperty("spring.flyway.url")) {
                 if (environment.containsProperty("spring.flyway.user")) {
                     direct.setUsername(environment.getProperty("spring.flyway.user"));

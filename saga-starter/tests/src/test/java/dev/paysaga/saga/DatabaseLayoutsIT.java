@@ -21,6 +21,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -75,6 +76,35 @@ final class DatabaseLayoutsIT {
             assertThat(jdbc.queryForObject("show transaction_isolation", String.class))
                     .isEqualTo("read committed");
             assertThat(pooler.sessionState(service.getBean(DataSource.class))).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, read committed", "false, repeatable read"})
+    void the_default_isolation_level_is_overridden_only_on_request(boolean requested, String level) {
+        defaultToRepeatableRead();
+        try (var service = start("saga.database.read-committed=" + requested)) {
+            assertThat(service.getBean(JdbcTemplate.class).queryForObject("show transaction_isolation", String.class))
+                    .isEqualTo(level);
+            assertStreams(service, "isolated");
+        }
+    }
+
+    @Test
+    void an_isolation_level_that_cannot_be_overridden_is_refused() throws IOException {
+        String requested = "saga.database.read-committed=true";
+        assertRefused(
+                "default to SERIALIZABLE",
+                requested,
+                "spring.datasource.hikari.transaction-isolation=TRANSACTION_SERIALIZABLE");
+
+        defaultToRepeatableRead();
+        try (var pooler = PgBouncer.start(database)) {
+            assertRefused(
+                    "default to REPEATABLE READ",
+                    requested,
+                    "spring.datasource.url=" + pooler.url(),
+                    "saga.relay.url=" + database.url());
         }
     }
 
@@ -166,6 +196,11 @@ final class DatabaseLayoutsIT {
                 .untilAsserted(() -> assertThat(KafkaBroker.shared().read(List.of(topic)))
                         .filteredOn(record -> record.key().equals(key))
                         .hasSize(20));
+    }
+
+    private void defaultToRepeatableRead() {
+        server.administer(
+                "alter database " + database.name() + " set default_transaction_isolation = 'repeatable read'");
     }
 
     private void limitIdleTransactions() {

@@ -1,0 +1,13 @@
+package dev.paysaga.saga.datasource;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Properties of the sessions in the starter's connection pools.
+ *
+ * @param readCommitted Whether transactions default to READ COMMITTED, whatever the server's default. If a pooler or another setting
+ *     prevents that, the service does not start. Paysaga's services need it.
+ */
+@ConfigurationProperties("saga.database")
+record DatabaseProperties(@DefaultValue("false") boolean readCommitted) {}
