@@ -147,11 +147,7 @@ final class TwoReplicasIT {
         for (int reference = 0; reference < 30; reference++) {
             var sent = new ArrayList<CompletableFuture<HttpResponse<String>>>();
             for (OrderProcess replica : List.of(holder, other, holder, other)) {
-                String number = UUID.randomUUID().toString();
-                String body = order.replace("\"T-1\"", "\"%s\", \"reference\": \"R-%d\"".formatted(number, reference));
-                sent.add(http.sendAsync(
-                        request(replica.address(), Map.of("Idempotency-Key", number), body),
-                        HttpResponse.BodyHandlers.ofString()));
+                sent.add(sendWithReference(replica, reference));
             }
             assertThat(sent).map(response -> response.join().statusCode()).containsOnly(202);
         }
@@ -159,6 +155,33 @@ final class TwoReplicasIT {
         assertThat(orders()).isEqualTo(120);
         assertThat(count("select count(*) from orders where merchant_id = ? and waits_for is null", merchant))
                 .isEqualTo(30);
+    }
+
+    @Test
+    void an_order_that_waits_for_its_reference_sees_the_one_before() throws Exception {
+        var sent = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+        try (Connection lock = locked("outbox")) {
+            sent.add(sendWithReference(holder, 0));
+            await(() -> waitingForLocks() == 1);
+            sent.add(sendWithReference(other, 0));
+            await(() -> count(
+                            "select count(*) from pg_stat_activity where datname = ? and wait_event = 'advisory'",
+                            database.name())
+                    == 1);
+            lock.rollback();
+        }
+
+        assertThat(sent).map(response -> response.join().statusCode()).containsOnly(202);
+        assertThat(count("select count(*) from orders where merchant_id = ? and waits_for is null", merchant))
+                .isOne();
+    }
+
+    private CompletableFuture<HttpResponse<String>> sendWithReference(OrderProcess replica, int reference) {
+        String number = UUID.randomUUID().toString();
+        String body = order.replace("\"T-1\"", "\"%s\", \"reference\": \"R-%d\"".formatted(number, reference));
+        return http.sendAsync(
+                request(replica.address(), Map.of("Idempotency-Key", number), body),
+                HttpResponse.BodyHandlers.ofString());
     }
 
     private List<HttpResponse<String>> atOnce(int count, IntFunction<String> keys) {
