@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of the sessions in the starter's connection pools.
  *
- * @param readCommitted Whether transactions default to READ COMMITTED, whatever the server's default. If a pooler or another setting
+ * @param readCommitted Whether transactions default to READ COMMITTED, overriding the server's default. If a pooler or another setting
  *     prevents that, the service does not start. Paysaga's services need it.
  */
 @ConfigurationProperties("saga.database")
