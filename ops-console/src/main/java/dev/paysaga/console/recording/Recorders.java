@@ -39,11 +39,6 @@ public class Recorders {
      */
     private static final Duration BETWEEN_POLLS = Duration.ofMillis(100);
 
-    /** A poll of fewer records indicates a light load, and gets a longer pause. A larger one may be the end of a backlog's fetch. */
-    private static final int FEW_RECORDS = 100;
-
-    private static final Duration AFTER_FEW_RECORDS = Duration.ofMillis(400);
-
     /** Not with each poll, which would wait for the broker. After a crash, records are read again and change nothing. */
     private static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
 
@@ -111,7 +106,7 @@ public class Recorders {
         idle.computeIfAbsent(group, any -> new IdlePartitions()).watch(properties, poll -> {
             action.onMessage(otherSenders.screen(poll));
             if (poll.size() < MAX_POLL_RECORDS) {
-                LockSupport.parkNanos((poll.size() < FEW_RECORDS ? AFTER_FEW_RECORDS : BETWEEN_POLLS).toNanos());
+                LockSupport.parkNanos(BETWEEN_POLLS.toNanos());
             }
         });
         var container = containers.container(settings, properties, topicReplaced);
