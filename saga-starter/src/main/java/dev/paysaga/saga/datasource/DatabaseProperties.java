@@ -6,8 +6,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of the sessions in the starter's connection pools.
  *
- * @param readCommitted Whether transactions default to READ COMMITTED, overriding the server's default. If a pooler or another setting
- *     prevents that, the service does not start. Paysaga's services need it.
+ * @param readCommitted Whether transactions default to READ COMMITTED, overriding the server's default. Behind a pooler, that adds one
+ *     statement to each transaction. Paysaga's services need it.
  */
 @ConfigurationProperties("saga.database")
 record DatabaseProperties(@DefaultValue("false") boolean readCommitted) {}

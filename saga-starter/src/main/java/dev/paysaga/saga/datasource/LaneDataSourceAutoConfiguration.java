@@ -8,8 +8,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Properties;
-import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.callback.Callback;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +68,7 @@ public final class LaneDataSourceAutoConfiguration {
     }
 
     private static HikariDataSource pool(JdbcConnectionDetails details, Environment environment) {
-        HikariDataSource pool = new ReplicatedCommitPool(
-                directUrl(environment).isEmpty() ? UnaryOperator.identity() : PoolerIsolation::perTransaction);
+        var pool = new ReplicatedCommitPool();
         pool.setJdbcUrl(details.getJdbcUrl());
         pool.setUsername(details.getUsername());
         pool.setPassword(details.getPassword());
@@ -80,10 +79,15 @@ public final class LaneDataSourceAutoConfiguration {
         if (Driver.class.getName().equals(pool.getDriverClassName()) && hasSeveralHosts(pool)) {
             pool.setDriverClassName(MultiHostDriver.class.getName());
         }
+        boolean direct = directUrl(environment).isEmpty();
+        boolean readCommitted = needsReadCommitted(environment);
+        if (!direct || (readCommitted && maySetIsolation(pool))) {
+            pool.adaptConnections(taken -> PoolerIsolation.perTransaction(taken, readCommitted));
+        }
         Duration idle = idleTransactionTimeout(environment);
-        if (directUrl(environment).isEmpty()) {
+        if (direct) {
             addOption(pool, "-c idle_in_transaction_session_timeout=" + idle.toMillis());
-            if (needsReadCommitted(environment)) {
+            if (readCommitted) {
                 addOption(pool, "-c default_transaction_isolation=read\\ committed");
             }
         } else {
@@ -105,6 +109,15 @@ public final class LaneDataSourceAutoConfiguration {
         Properties driver = Driver.parseURL(pool.getJdbcUrl(), pool.getDataSourceProperties());
         return driver != null
                 && driver.getProperty(PGProperty.PG_HOST.getName(), "").contains(",");
+    }
+
+    /** Whether the pool has a setting that could take precedence over the session option for READ COMMITTED. */
+    private static boolean maySetIsolation(HikariDataSource pool) {
+        Properties driver = Driver.parseURL(pool.getJdbcUrl(), pool.getDataSourceProperties());
+        return pool.getTransactionIsolation() != null
+                || pool.getConnectionInitSql() != null
+                || driver == null
+                || driver.getProperty(OPTIONS, "").toLowerCase(Locale.ROOT).contains("isolation");
     }
 
     private static boolean needsReadCommitted(Environment environment) {

@@ -26,15 +26,17 @@ final class PoolerIsolation implements InvocationHandler {
     private @Nullable Integer level;
     private boolean inTransaction;
 
-    private PoolerIsolation(Connection connection) {
+    private PoolerIsolation(Connection connection, @Nullable Integer level) {
         this.connection = connection;
+        this.level = level;
     }
 
-    static Connection perTransaction(Connection connection) {
+    /** @param readCommitted whether a transaction without a level of its own gets READ COMMITTED instead of the session's default */
+    static Connection perTransaction(Connection connection, boolean readCommitted) {
         return (Connection) Proxy.newProxyInstance(
                 PoolerIsolation.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                new PoolerIsolation(connection));
+                new PoolerIsolation(connection, readCommitted ? Connection.TRANSACTION_READ_COMMITTED : null));
     }
 
     @Override

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** A pool whose commits wait again if their wait for a synchronous standby was canceled. PostgreSQL reports those as successful. */
 final class ReplicatedCommitPool extends HikariDataSource {
 
-    private final UnaryOperator<Connection> adapter;
+    private UnaryOperator<Connection> adapter = UnaryOperator.identity();
 
-    /** @param adapter applied to each connection that is taken from the pool */
-    ReplicatedCommitPool(UnaryOperator<Connection> adapter) {
+    /** @param adapter applied to each connection that is taken from the pool; set before the first one */
+    void adaptConnections(UnaryOperator<Connection> adapter) {
         this.adapter = adapter;
     }
 

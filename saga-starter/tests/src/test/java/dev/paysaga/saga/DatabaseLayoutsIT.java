@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Services behind a pooler, with several database hosts, and in a shared database. */
@@ -108,6 +110,28 @@ final class DatabaseLayoutsIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "transaction-isolation=TRANSACTION_REPEATABLE_READ",
+                "connection-init-sql=set default_transaction_isolation = serializable",
+                "data-source-properties.options=-c default_transaction_isolation=serializable"
+            })
+    void without_the_check_at_start_transactions_still_override_the_pools_level(String setting) {
+        start().close();
+        assertTransactionsReadCommitted("spring.datasource.hikari." + setting);
+    }
+
+    @Test
+    void without_the_check_at_start_transactions_still_override_the_level_behind_a_pooler() throws IOException {
+        start().close();
+        defaultToRepeatableRead();
+        try (var pooler = PgBouncer.start(database)) {
+            assertTransactionsReadCommitted(
+                    "spring.datasource.url=" + pooler.url(), "saga.relay.url=" + database.url());
+        }
+    }
+
     /** Without {@code saga.relay.url} the pools, migrations and relay all use the first URL. */
     @ParameterizedTest
     @ValueSource(strings = {"spring.datasource.url", "saga.relay.url", "spring.flyway.url"})
@@ -178,24 +202,34 @@ final class DatabaseLayoutsIT {
         await().atMost(PATIENCE).until(() -> relay.state() == RelayState.LEADER);
         var transaction = new TransactionTemplate(service.getBean(PlatformTransactionManager.class));
         for (int i = 0; i < 20; i++) {
-            boolean withCommit = i % 2 == 0;
             transaction.executeWithoutResult(status -> {
                 var trip = new RoundTrip(service.getBean(JdbcTemplate.class));
                 trip.update("""
                         insert into outbox (id, aggregate_type, aggregate_id, event_type, topic, payload)
                         values (gen_random_uuid(), 'thing', ?, 'ThingHappened', ?, 'x')
                         """, key, topic);
-                if (withCommit) {
-                    trip.send();
-                } else {
-                    trip.send();
-                }
+                trip.send();
             });
         }
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(KafkaBroker.shared().read(List.of(topic)))
                         .filteredOn(record -> record.key().equals(key))
                         .hasSize(20));
+    }
+
+    private void assertTransactionsReadCommitted(String... settings) {
+        var unchecked = Stream.of(
+                "saga.database.read-committed=true", "spring.flyway.enabled=false", "saga.relay.enabled=false");
+        try (var service = start(Stream.concat(unchecked, Stream.of(settings)).toArray(String[]::new))) {
+            var jdbc = service.getBean(JdbcTemplate.class);
+            var transaction = new TransactionTemplate(service.getBean(PlatformTransactionManager.class));
+            TransactionCallback<String> level =
+                    status -> jdbc.queryForObject("show transaction_isolation", String.class);
+
+            assertThat(transaction.execute(level)).isEqualTo("read committed");
+            transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+            assertThat(transaction.execute(level)).isEqualTo("repeatable read");
+        }
     }
 
     private void defaultToRepeatableRead() {
