@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -30,9 +29,6 @@ public final class OutboxRelay implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
 
-    /** First half of the advisory lock's key: "Saga" in ASCII, so that other applications are unlikely to use it. */
-    private static final int LOCK = 0x53616761;
-
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
     private static final Duration FOLLOWER_TRIES_LOCK_EVERY = Duration.ofMillis(200);
@@ -41,12 +37,6 @@ public final class OutboxRelay implements SmartLifecycle {
 
     /** Debezium stops in a few hundred milliseconds. After this time its session is terminated, because a successor waits. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
-
-    /**
-     * Ends the session, and with it the lock, of a process that is frozen: its machine still acknowledges TCP packets. A healthy leader
-     * writes a mark every two seconds or more often.
-     */
-    static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
     /** Creating a slot waits for all transactions that are open. */
     private static final Duration SLOT_CREATION_TIMEOUT = Duration.ofMinutes(10);
@@ -204,7 +194,8 @@ public final class OutboxRelay implements SmartLifecycle {
         Duration backOff = FIRST_BACK_OFF;
         while (!stopped()) {
             long began = System.nanoTime();
-            try (Connection connection = inOutboxSchema().connectWithTimeout("relay leader")) {
+            try (Connection connection = inOutboxSchema().connectWithTimeout("relay leader");
+                    var lock = new RelayLock(connection)) {
                 Publication publication = Publication.find(connection);
                 // A term that ends for a resend is followed by the next under the same lock: no other replica knows
                 // that it is due.
@@ -212,8 +203,8 @@ public final class OutboxRelay implements SmartLifecycle {
                     // A follower has a producer, too, so that it can send at once when it takes over.
                     try (var publisher = new Publisher(
                             kafka, cloudEvents, topics, resends, traces, metrics.published(), metrics.refused())) {
-                        if (awaitLeadership(connection, publication)) {
-                            lead(connection, publication, publisher);
+                        if (awaitLeadership(connection, lock, publication)) {
+                            lead(connection, lock, publication, publisher);
                         }
                     }
                 }
@@ -238,11 +229,12 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /** @return false if the relay was stopped before it got the lock */
-    private boolean awaitLeadership(Connection connection, Publication publication) throws SQLException {
+    private boolean awaitLeadership(Connection connection, RelayLock lock, Publication publication)
+            throws SQLException {
         long began = System.nanoTime();
         long measured = System.nanoTime() - FOLLOWER_MEASURES_LAG_EVERY.toNanos();
         while (!stopped()) {
-            if (tryLock(connection, publication.slot(properties))) {
+            if (lock.tryAcquire(publication.slot(properties))) {
                 return true;
             }
             state = RelayState.FOLLOWER;
@@ -271,7 +263,8 @@ public final class OutboxRelay implements SmartLifecycle {
         });
     }
 
-    private void lead(Connection connection, Publication publication, Publisher publisher) throws Exception {
+    private void lead(Connection connection, RelayLock lock, Publication publication, Publisher publisher)
+            throws Exception {
         waiting = new ReaderWait();
         waiting.begin(ReaderWait.DATABASE);
         state = RelayState.STARTING;
@@ -298,7 +291,12 @@ public final class OutboxRelay implements SmartLifecycle {
             waiting.begin(ReaderWait.STREAM);
             var stream = ChangeStream.start(here, publication, properties, term);
             try {
+                // The marks keep the lock meanwhile, so a leader that hangs loses it.
+                lock.stopRenewing();
                 watch(connection, slot, id, term, stream);
+                if (!stopped()) {
+                    lock.startRenewing();
+                }
             } finally {
                 end(stream, publisher, here, slot);
                 retainedBytes = 0;
@@ -309,9 +307,6 @@ public final class OutboxRelay implements SmartLifecycle {
     /** Writes marks until the stream or the relay ends, or a resend is due. Each mark also proves that the connection with the lock is alive. */
     private void watch(Connection connection, ReplicationSlot slot, String id, RelayTerm term, ChangeStream stream)
             throws Exception {
-        try (Statement sql = connection.createStatement()) {
-            sql.execute("set idle_session_timeout = " + LOCK_TIMEOUT.toMillis());
-        }
         long measured = System.nanoTime() - SLOT_MEASURED_EVERY.toNanos();
         var standbys = new Standbys(connection);
         String position = standbys.logPosition();
@@ -335,9 +330,6 @@ public final class OutboxRelay implements SmartLifecycle {
                 failedAsLeader = false;
                 problem = null;
                 if (resends.isDue()) {
-                    try (Statement sql = connection.createStatement()) {
-                        sql.execute("reset idle_session_timeout");
-                    }
                     return;
                 }
             }
@@ -395,16 +387,6 @@ public final class OutboxRelay implements SmartLifecycle {
             slot.terminateReader(connection);
         } catch (SQLException e) {
             LOG.debug("Could not terminate the reader of the slot; the next leader will do it", e);
-        }
-    }
-
-    private boolean tryLock(Connection connection, ReplicationSlot slot) throws SQLException {
-        try (PreparedStatement lock = connection.prepareStatement("select pg_try_advisory_lock(?, hashtext(?))")) {
-            lock.setInt(1, LOCK);
-            lock.setString(2, slot.name());
-            try (ResultSet row = lock.executeQuery()) {
-                return row.next() && row.getBoolean(1);
-            }
         }
     }
 

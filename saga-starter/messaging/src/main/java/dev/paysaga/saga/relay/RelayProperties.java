@@ -42,7 +42,7 @@ public record RelayProperties(
                 slotName.matches("[a-z0-9_]{1,63}"),
                 "saga.relay.slot-name must be 1 to 63 lowercase letters, digits or underscores");
         require(
-                watermarkInterval.isPositive() && watermarkInterval.compareTo(OutboxRelay.LOCK_TIMEOUT) < 0,
+                watermarkInterval.isPositive() && watermarkInterval.compareTo(RelayLock.TIMEOUT) < 0,
                 "saga.relay.watermark-interval must be above 0 and below 10s, after which an idle leader loses its lock");
         require(
                 streamTimeout.compareTo(watermarkInterval.plus(RelayTerm.QUIET_INTERVAL)) > 0,

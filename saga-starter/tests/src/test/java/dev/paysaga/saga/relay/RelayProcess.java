@@ -1,5 +1,7 @@
 package dev.paysaga.saga.relay;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paysaga.saga.SagaAutoConfiguration;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
-/** An application that only relays, in a process of its own, so that its processor time can be measured. */
+/** An application that only relays, in a process of its own, so that it can be frozen and its processor time measured. */
 final class RelayProcess implements AutoCloseable {
 
     private final Process process;
@@ -59,6 +61,13 @@ final class RelayProcess implements AutoCloseable {
             throw new IllegalStateException("The relay's process has ended:\n" + Files.readString(log));
         }
         return process.info().totalCpuDuration().orElseThrow();
+    }
+
+    void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @Override

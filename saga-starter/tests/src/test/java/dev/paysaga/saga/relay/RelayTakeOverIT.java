@@ -3,6 +3,8 @@ package dev.paysaga.saga.relay;
 import static dev.paysaga.saga.relay.RelayFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -124,6 +126,40 @@ final class RelayTakeOverIT {
         soon().until(() -> oldLeader.state() == RelayState.LEADER ^ successor.state() == RelayState.LEADER);
         outbox.awaitQuiet();
         assertNothingMissing();
+    }
+
+    @Test
+    void a_starting_relay_keeps_the_lock_until_its_process_freezes() throws Exception {
+        try (Connection blocker = outbox.database.dataSource().getConnection();
+                Statement sql = blocker.createStatement()) {
+            // The creation of the slot waits for this transaction.
+            sql.execute("begin; select pg_current_xact_id()");
+            try (var starting = new RelayProcess(outbox, System.getProperty("java.class.path"))) {
+                List<Integer> holder = soon().until(this::lockHolders, holders -> !holders.isEmpty());
+                soon().during(Duration.ofSeconds(12)).until(() -> lockHolders().equals(holder));
+
+                starting.signal("STOP");
+                try {
+                    sql.execute("rollback");
+                    outbox.append("key", 10);
+                    outbox.startLeader();
+                    outbox.awaitQuiet();
+                } finally {
+                    starting.signal("CONT");
+                }
+                outbox.append("key", 10);
+                outbox.awaitQuiet();
+            }
+        }
+        assertThat(outbox.topicIdsOf("key")).isEqualTo(outbox.outboxIdsOf("key"));
+    }
+
+    private List<Integer> lockHolders() {
+        return outbox.jdbc
+                .sql("select pid from pg_locks join pg_database on oid = database"
+                        + " where locktype = 'advisory' and datname = current_database()")
+                .query(Integer.class)
+                .list();
     }
 
     private void assertNothingMissing() {
