@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /**
  * Applies a connection's isolation level to each of its transactions. The driver applies it to the session, which a pooler then gives
@@ -62,19 +64,44 @@ final class PoolerIsolation implements InvocationHandler {
             case "setAutoCommit" -> inTransaction &= !(Boolean) arguments[0];
             default -> {}
         }
+        Object result = forward(connection, method, arguments);
+        return result instanceof Statement statement ? beginning(method.getReturnType(), statement) : result;
+    }
+
+    /** A statement can run in a later transaction than the one that created it. */
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+    private Object beginning(Class<?> type, Statement statement) {
+        return Proxy.newProxyInstance(
+                PoolerIsolation.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("equals")) {
+                        return proxy == arguments[0];
+                    }
+                    if (method.getName().startsWith("execute")) {
+                        begin();
+                    }
+                    return forward(statement, method, arguments);
+                });
+    }
+
+    private static @Nullable Object forward(Object target, Method method, Object[] arguments) throws Throwable {
         try {
-            return method.invoke(connection, arguments);
+            return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
             throw e.getTargetException();
         }
     }
 
     private void begin() throws SQLException {
-        if (level != null && !inTransaction && !connection.getAutoCommit()) {
+        if (level != null && !connection.getAutoCommit() && (!inTransaction || endedBySql())) {
             inTransaction = true;
             try (Statement sql = connection.createStatement()) {
                 sql.execute("set transaction isolation level " + LEVELS.get(level));
             }
         }
+    }
+
+    private boolean endedBySql() throws SQLException {
+        return connection.isWrapperFor(BaseConnection.class)
+                && connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
     }
 }

@@ -13,7 +13,10 @@ import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.testkit.TestServers;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -117,13 +120,14 @@ final class DatabaseLayoutsIT {
                 "connection-init-sql=set default_transaction_isolation = serializable",
                 "data-source-properties.options=-c default_transaction_isolation=serializable"
             })
-    void without_the_check_at_start_transactions_still_override_the_pools_level(String setting) {
+    void without_the_check_at_start_transactions_still_override_the_pools_level(String setting) throws SQLException {
         start().close();
         assertTransactionsReadCommitted("spring.datasource.hikari." + setting);
     }
 
     @Test
-    void without_the_check_at_start_transactions_still_override_the_level_behind_a_pooler() throws IOException {
+    void without_the_check_at_start_transactions_still_override_the_level_behind_a_pooler()
+            throws IOException, SQLException {
         start().close();
         defaultToRepeatableRead();
         try (var pooler = PgBouncer.start(database)) {
@@ -217,7 +221,7 @@ final class DatabaseLayoutsIT {
                         .hasSize(20));
     }
 
-    private void assertTransactionsReadCommitted(String... settings) {
+    private void assertTransactionsReadCommitted(String... settings) throws SQLException {
         var unchecked = Stream.of(
                 "saga.database.read-committed=true", "spring.flyway.enabled=false", "saga.relay.enabled=false");
         try (var service = start(Stream.concat(unchecked, Stream.of(settings)).toArray(String[]::new))) {
@@ -229,6 +233,23 @@ final class DatabaseLayoutsIT {
             assertThat(transaction.execute(level)).isEqualTo("read committed");
             transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
             assertThat(transaction.execute(level)).isEqualTo("repeatable read");
+
+            try (Connection connection = service.getBean(DataSource.class).getConnection();
+                    Statement reused = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                assertReadCommitted(reused);
+                connection.commit();
+                assertReadCommitted(reused);
+                reused.execute("commit");
+                assertReadCommitted(reused);
+            }
+        }
+    }
+
+    private static void assertReadCommitted(Statement sql) throws SQLException {
+        try (ResultSet row = sql.executeQuery("show transaction_isolation")) {
+            row.next();
+            assertThat(row.getString(1)).isEqualTo("read committed");
         }
     }
 
