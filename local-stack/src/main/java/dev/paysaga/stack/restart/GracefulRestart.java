@@ -64,12 +64,12 @@ public record GracefulRestart(String replica, StopResult ending, Optional<HandOv
 
     @Override
     public String toString() {
-        return "%-14s %s after %s (exit code %s), healthy again after %s%s"
+        return "%-14s %s after %s%s, healthy again after %s%s"
                 .formatted(
                         replica,
                         ending.graceful() ? "ended" : "had to be killed",
                         seconds(ending.took()),
-                        ending.exitCode() == null ? "not known" : ending.exitCode(),
+                        ending.exitCode() == null ? "" : " (exit code " + ending.exitCode() + ")",
                         seconds(healthy),
                         handOver.map(relay -> "; relay given up after %s, taken over after %s"
                                         .formatted(seconds(relay.released()), seconds(relay.taken())))
