@@ -63,6 +63,7 @@ class ChaosIT {
     @Tag("chaos")
     void a_kafka_and_a_registry_that_lose_data_lose_or_double_nothing() {
         assertCleanWithStatements(new CommandLine("chaos-permanent")
+                .fresh()
                 .sharingClasses()
                 .with("ORDER_DEADLINES_CARD_GRACE", "0s")
                 .run(

@@ -50,7 +50,7 @@ final class CommandLine {
     private Path home = Repository.ROOT;
     private Path program = Repository.ROOT.resolve("paysaga");
 
-    /** @param name of the folder under {@code target} that keeps data and logs; emptied before use */
+    /** @param name of the folder under {@code target} that keeps data and logs */
     CommandLine(String name) {
         this.state = Path.of("target", name).toAbsolutePath();
         // Maven has built the jars; a second build in the same folders would disturb it.
@@ -105,6 +105,13 @@ final class CommandLine {
     /** Sets a variable for all later commands. */
     CommandLine with(String variable, String value) {
         environment.put(variable, value);
+        return this;
+    }
+
+    /** Deletes the data of an earlier run, for a command that has no {@code --fresh}. */
+    CommandLine fresh() {
+        discard();
+        Layout.delete(state);
         return this;
     }
 

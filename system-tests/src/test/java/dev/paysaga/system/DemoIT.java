@@ -11,7 +11,7 @@ class DemoIT {
     /** Runs the release; the other tests run the checkout. */
     @Test
     void the_demo_starts_the_system_and_plays_all_scenarios_without_a_difference() {
-        var paysaga = new CommandLine("demo").installed();
+        var paysaga = new CommandLine("demo").fresh().installed();
 
         CommandLine.Result demo = paysaga.run("demo", "--once");
 
