@@ -91,8 +91,8 @@ class ConsoleIT {
     /** Whether inventory-service fails to sum up its shelves, and serves its other sections. */
     private static final AtomicBoolean SHELVES_FAIL = new AtomicBoolean();
 
-    /** A test holds it to keep a reconciliation waiting for a statement. */
-    private static final ReentrantLock RESPONSES = new ReentrantLock();
+    /** A test holds it to keep a reconciliation waiting for the shelves, which no other job of the console requests. */
+    private static final ReentrantLock SHELVES = new ReentrantLock();
 
     /** How many old orders there are, one each second. Their events have been deleted. */
     private static final AtomicInteger OLD_ORDERS = new AtomicInteger();
@@ -148,15 +148,13 @@ class ConsoleIT {
             boolean allowed =
                     "Bearer of-the-file".equals(exchange.getRequestHeaders().getFirst("Authorization"));
             byte[] body = statement(exchange.getRequestURI().toString()).getBytes(StandardCharsets.UTF_8);
-            boolean fails = UNAVAILABLE.get()
-                    || (SHELVES_FAIL.get()
-                            && exchange.getRequestURI().getQuery().contains("shelves"));
-            RESPONSES.lock();
-            try {
-                exchange.sendResponseHeaders(allowed && !fails ? 200 : 500, body.length);
-            } finally {
-                RESPONSES.unlock();
+            boolean shelves = exchange.getRequestURI().toString().contains("shelves");
+            boolean fails = UNAVAILABLE.get() || (SHELVES_FAIL.get() && shelves);
+            if (shelves) {
+                SHELVES.lock();
+                SHELVES.unlock();
             }
+            exchange.sendResponseHeaders(allowed && !fails ? 200 : 500, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -781,9 +779,9 @@ class ConsoleIT {
     @Test
     void a_waiting_reconciliation_renews_its_lease_and_saves_nothing_once_it_has_lost_it() {
         UUID id;
-        RESPONSES.lock();
+        SHELVES.lock();
         try {
-            await(RESPONSES::hasQueuedThreads);
+            await(SHELVES::hasQueuedThreads);
             id = jdbc.queryForObject("select id from reconciliations where status = 'RUNNING'", UUID.class);
             String renewed =
                     "select leased_until > started_at + interval '16 seconds' from reconciliations where id = ?";
@@ -791,7 +789,7 @@ class ConsoleIT {
 
             jdbc.update("update reconciliations set status = 'FAILED', failure = 'taken over' where id = ?", id);
         } finally {
-            RESPONSES.unlock();
+            SHELVES.unlock();
         }
         awaitAnother();
 
