@@ -1,6 +1,7 @@
 package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
@@ -13,17 +14,24 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The system in containers, started with {@code docker compose up}. Skipped without a Docker engine. */
 @ExtendWith(DockerEngine.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ComposeIT {
 
     private static final List<String> CONTAINERS = List.of(
@@ -134,6 +142,49 @@ final class ComposeIT {
                         .at("/orders/0/status")
                         .asText())
                 .isEqualTo("REFUNDED");
+    }
+
+    @Test
+    @Tag("containers")
+    void chaos_steps_is_clean() {
+        assertThat(PAYSAGA.succeed("chaos", "steps", "--against", "compose"))
+                .contains("CLEAN")
+                .doesNotContain("MISSED");
+    }
+
+    /** Last, because the interrupted clients leave open orders behind. */
+    @ParameterizedTest
+    @Tag("containers")
+    @Order(Integer.MAX_VALUE)
+    @CsvSource({
+        "steps, event pause",
+        "steps, event disconnect",
+        "--faults paused --rate 1 --every 2, event pause",
+        "--faults killed --rate 1 --every 2, event die",
+        "--faults out-of-disk --rate 1 --every 2, logged No.space.left"
+    })
+    void ctrl_c_during_a_fault_leaves_a_working_system(String arguments, String moment) {
+        // Like a terminal, this signals the whole process group.
+        CommandLine.Result interrupted = PAYSAGA.program("bash", "-c", """
+                event() { exec docker events --filter label=com.docker.compose.project=$COMPOSE_PROJECT_NAME --filter event=$1; }
+                logged() { docker compose logs --follow --tail 0 | grep -m 1 $1; }
+                perl -e '$SIG{INT} = "DEFAULT"; setpgrp; exec @ARGV' ./paysaga chaos %s --against compose &
+                chaos=$!
+                read -r -t 300 < <(%s) && echo "during the fault"
+                kill $!
+                kill -INT -- -$chaos
+                wait $chaos
+                """.formatted(arguments, moment));
+
+        assertThat(interrupted.output()).contains("during the fault");
+        assertThat(interrupted.code()).as(interrupted.output()).isEqualTo(130);
+        ComposeSystem system = PAYSAGA.containers();
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(CONTAINERS).allMatch(system::isReady));
+        var visitor = new ShopVisitor(system);
+        visitor.awaitText(visitor.checkOut(visitor.newBasket(), "wallet"), "order.paid");
+        succeeds("reconcile", "--wait", "180");
     }
 
     private static void succeeds(String... command) {

@@ -77,6 +77,7 @@ public final class Chaos {
     private final List<String> limits = new ArrayList<>();
     private List<OrderTime> orderTimes = List.of();
     private volatile @Nullable StepRun stepRun;
+    private volatile @Nullable FaultInjector faultInjector;
 
     /** @param out receives a line for each fault */
     public Chaos(PaymentSystem system, PrintStream out) {
@@ -139,11 +140,13 @@ public final class Chaos {
                 (number, random) -> standbys == null ? ClientTask.draw(random) : ClientTask.drawForFailovers(random);
         var cards = new CardClients(system, services, providerFaults);
         return check(seed, setting, tasks, cards, counts, (clients, supervisor, recovery) -> {
-            Evidence.Faults faults = runner.run(
-                    schedule,
-                    new FaultInjector(system, supervisor, network, standbys, gaps)::inject,
-                    recovery::measure,
-                    () -> clients.run(rate, length));
+            var injector = new FaultInjector(system, supervisor, network, standbys, gaps);
+            faultInjector = injector;
+            if (abandoned.get()) {
+                throw new StackFailure("The run was interrupted.");
+            }
+            Evidence.Faults faults =
+                    runner.run(schedule, injector::inject, recovery::measure, () -> clients.run(rate, length));
             long notInjected = faults.notInjected().size();
             counts.put("faults", schedule.size() - notInjected);
             counts.put("faults that could not be done", notInjected);
@@ -308,8 +311,12 @@ public final class Chaos {
                 services.repeats().longest());
     }
 
-    /** Starts no more processes and holds no more orders, because the run was interrupted. */
+    /** Ends all faults, holds no more orders and then starts no more processes, because the run was interrupted. */
     public void abandon() {
+        if (faultInjector instanceof FaultInjector injector) {
+            out.println("Ending the current faults ...");
+            injector.abandon();
+        }
         abandoned.set(true);
         if (stepRun instanceof StepRun steps) {
             out.println("Releasing the held orders ...");

@@ -6,6 +6,7 @@ import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.Ports;
 import dev.paysaga.stack.processes.Probe;
+import dev.paysaga.stack.processes.Programs;
 import dev.paysaga.stack.processes.Secrets;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.stack.processes.StopResult;
@@ -336,8 +337,10 @@ public final class ComposeSystem implements PaymentSystem {
         return Docker.output(command);
     }
 
+    /** Ctrl-C must not reach these commands: the caller would not know whether a container is paused or disconnected. */
     private static String docker(String... arguments) {
-        var command = new ArrayList<>(List.of("docker"));
+        var command = new ArrayList<>(Programs.newSession());
+        command.add("docker");
         command.addAll(List.of(arguments));
         return Docker.output(command);
     }

@@ -3,6 +3,7 @@ package dev.paysaga.stack.processes.embedded;
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.Layout;
 import dev.paysaga.stack.processes.Probe;
+import dev.paysaga.stack.processes.Programs;
 import dev.paysaga.stack.processes.StackFailure;
 import dev.paysaga.stack.processes.StopResult;
 import java.io.File;
@@ -93,7 +94,7 @@ final class Launcher {
         Path log = layout.log(process.name());
         Layout.createParentOf(log);
         Layout.createParentOf(layout.run(process.name()));
-        var commandLine = new ArrayList<>(newSession());
+        var commandLine = new ArrayList<>(Programs.newSession());
         commandLine.addAll(command.words());
         var builder = new ProcessBuilder(commandLine)
                 .directory(command.directory().toFile())
@@ -116,17 +117,6 @@ final class Launcher {
         } catch (IOException e) {
             throw new StackFailure("Cannot start " + process.name() + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Gives the process its own session, so that Ctrl-C and the end of the terminal do not stop it. */
-    private static List<String> newSession() {
-        if (OperatingSystem.has("setsid")) {
-            return List.of("setsid");
-        }
-        if (OperatingSystem.has("perl")) {
-            return List.of("perl", "-e", "use POSIX; POSIX::setsid(); exec @ARGV or die $!");
-        }
-        return List.of("nohup");
     }
 
     private void awaitReady(StackProcess process, RunningProcess running) {

@@ -1,6 +1,6 @@
 package dev.paysaga.stack.processes.embedded;
 
-import java.io.File;
+import dev.paysaga.stack.processes.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -31,17 +31,6 @@ final class OperatingSystem {
 
     static boolean isRoot() {
         return "root".equals(System.getProperty("user.name"));
-    }
-
-    /** Whether a program of this name is on the PATH. */
-    static boolean has(String program) {
-        String path = Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin");
-        for (String folder : path.split(File.pathSeparator)) {
-            if (Files.isExecutable(Path.of(folder, program))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**
@@ -208,10 +197,10 @@ final class OperatingSystem {
     /** The program that uses a port; empty if unknown. */
     static Optional<String> listener(int port) {
         Optional<String> pid = Optional.empty();
-        if (has("lsof")) {
+        if (Programs.exists("lsof")) {
             pid = output(List.of("lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN", "-t"))
                     .flatMap(t -> t.lines().findFirst());
-        } else if (has("ss")) {
+        } else if (Programs.exists("ss")) {
             pid = output(List.of("ss", "-Hltnp", "sport = :" + port))
                     .filter(text -> text.contains("pid="))
                     .map(text -> text.replaceAll("(?s).*?pid=(\\d+).*", "$1"));

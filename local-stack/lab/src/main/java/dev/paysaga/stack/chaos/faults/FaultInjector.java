@@ -12,11 +12,15 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /** Causes the faults of a schedule, and ends them. */
@@ -46,6 +50,10 @@ public final class FaultInjector {
     private final PermanentFaults permanent;
     private final @Nullable StandbyFaults standbys;
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
+    private final CountDownLatch abandoned = new CountDownLatch(1);
+
+    /** Each current fault holds the read lock. */
+    private final ReadWriteLock current = new ReentrantReadWriteLock();
 
     /**
      * @param standbys null for a run without lag and failover
@@ -128,18 +136,27 @@ public final class FaultInjector {
         List<Lock> held = ScheduledFault.occupied(injection.fault(), injection.target()).stream()
                 .map(name -> locks.computeIfAbsent(name, any -> new ReentrantLock(true)))
                 .toList();
+        current.readLock().lock();
         held.forEach(Lock::lock);
         try {
             // A failover that fails is a finding, which another attempt would hide.
             retry(injection.fault() == Fault.FAILOVER ? Duration.ZERO : RETRYING, () -> cause(injection));
         } finally {
             held.forEach(Lock::unlock);
+            current.readLock().unlock();
         }
     }
 
-    private static void retry(Duration atMost, Runnable attempt) {
+    /** Ends the current faults early, and refuses further ones. Returns when all have ended. */
+    public void abandon() {
+        abandoned.countDown();
+        current.writeLock().lock();
+        current.writeLock().unlock();
+    }
+
+    private void retry(Duration atMost, Runnable attempt) {
         long deadline = System.nanoTime() + atMost.toNanos();
-        while (true) {
+        while (abandoned.getCount() > 0) {
             try {
                 attempt.run();
                 return;
@@ -147,9 +164,10 @@ public final class FaultInjector {
                 if (System.nanoTime() - deadline >= 0) {
                     throw failed;
                 }
-                waitFor(BETWEEN_ATTEMPTS);
+                waitUnlessAbandoned(BETWEEN_ATTEMPTS);
             }
         }
+        throw new IllegalStateException("the run was interrupted");
     }
 
     private void cause(ScheduledFault injection) {
@@ -159,26 +177,26 @@ public final class FaultInjector {
                 supervisor.holdDown(target);
                 try {
                     requireRunning(system.kill(target));
-                    waitFor(injection.lasting());
+                    waitUnlessAbandoned(injection.lasting());
                 } finally {
                     supervisor.release(target);
                 }
             }
             case PAUSE -> {
                 requireRunning(system.pause(target));
-                waitFor(injection.lasting());
+                waitUnlessAbandoned(injection.lasting());
                 system.resume(target);
             }
             case RESTART -> restart(target, Duration.ZERO);
             case CUT_CONNECTIONS -> cut(serviceOf(target));
             case DELAY -> {
                 network.slow(target, Duration.ofMillis(LONGEST_DELAY_MILLIS));
-                waitFor(injection.lasting());
+                waitUnlessAbandoned(injection.lasting());
                 network.slow(target, Duration.ZERO);
             }
             case PARTITION -> {
                 network.cut(target);
-                waitFor(injection.lasting());
+                waitUnlessAbandoned(injection.lasting());
                 network.mend(target);
             }
             case FULL_DISK -> fill(serviceOf(target), injection.lasting());
@@ -195,7 +213,7 @@ public final class FaultInjector {
             case CLOCK -> {
                 boolean ahead = injection.lasting().toMillis() % 2 == 0;
                 restart(target, ahead ? CLOCK_JUMP : CLOCK_JUMP.negated());
-                waitFor(injection.lasting());
+                waitUnlessAbandoned(injection.lasting());
                 restart(target, Duration.ZERO);
             }
             case RECORDS_EXPIRED ->
@@ -213,13 +231,13 @@ public final class FaultInjector {
         boolean exists = supervisor.expects(replica);
         if (!exists) {
             supervisor.add(replica);
-            waitFor(lasting);
+            waitUnlessAbandoned(lasting);
         }
         supervisor.remove(replica);
         boolean killed = system.kill(replica);
         system.stop(replica);
         if (exists) {
-            waitFor(lasting);
+            waitUnlessAbandoned(lasting);
             supervisor.add(replica);
         }
         requireRunning(killed);
@@ -257,7 +275,7 @@ public final class FaultInjector {
     private void fill(String service, Duration lasting) {
         try {
             FullDisk.fill(system.databases(), service);
-            waitFor(lasting);
+            waitUnlessAbandoned(lasting);
         } catch (SQLException e) {
             throw new IllegalStateException("the disk could not be filled: " + e.getMessage(), e);
         } finally {
@@ -300,6 +318,14 @@ public final class FaultInjector {
             if (supervisor.expects(second)) {
                 supervisor.release(second);
             }
+        }
+    }
+
+    private void waitUnlessAbandoned(Duration time) {
+        try {
+            abandoned.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
