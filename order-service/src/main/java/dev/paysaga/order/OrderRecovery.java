@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderRejected;
-import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.order.domain.Decision;
 import dev.paysaga.order.domain.Order;
@@ -197,12 +196,10 @@ final class OrderRecovery implements StateRecovery {
             RestoredOrder<PublishedEvent> restored =
                     RestoredOrder.of(locked, events.getOrDefault(locked.orderId(), List.of()), PublishedEvent::body);
             for (RestoredOrder.Step<PublishedEvent> step : restored.steps()) {
-                // One cause can publish OrderPaid and outside refunds. Each needs its own history entry.
-                boolean outside = step.after().refunds().stream()
-                        .anyMatch(refund -> RefundKind.of(refund.refundNo()) != RefundKind.REQUESTED);
+                // The history has one entry per id. The cause needs its own: consumed again, it can add a payment page.
                 orders.record(
-                        outside ? step.event().id() : step.event().cause(),
-                        RECOVERY,
+                        step.event().id(),
+                        new Cause(RECOVERY.type(), step.event().cause(), RECOVERY.actor()),
                         new Decision(step.after(), List.of()));
             }
             publish(EventIds.derive(locked.orderId(), OrderService.SERVICE, "Recovery", 0), restored.unpublished());

@@ -1,6 +1,7 @@
 package dev.paysaga.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.events.CaptureFailed;
 import dev.paysaga.events.OrderConfirmed;
@@ -11,6 +12,7 @@ import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.events.OrderProcessing;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderReviewed;
+import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
 import dev.paysaga.events.PaymentCaptured;
@@ -26,6 +28,7 @@ import dev.paysaga.events.StockCommitted;
 import dev.paysaga.events.StockReleased;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.store.OrderQueries;
+import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.testkit.TestTokens;
 import java.io.IOException;
@@ -41,6 +44,7 @@ import org.apache.avro.specific.SpecificRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
@@ -372,6 +376,35 @@ class CardOrdersIT extends OrderTestBase {
                         new RefundReported(id, merchant, "~re_1", "EUR", 700L)))
                 .isEmpty();
         assertThat(state(id)).isEqualTo(62);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_cause_of_a_recovered_event_adds_what_that_event_lacks(boolean voucher) throws Exception {
+        UUID id = UUID.fromString(
+                json(post("/v1/orders", checkout())).get("orderId").asString());
+        UUID causeId = UUID.randomUUID();
+        String url = "https://pay.example/1";
+        SpecificRecord cause = voucher
+                ? new PaymentProcessing(id, merchant, "EUR", TOTAL, url, expiry)
+                : new PaymentActionRequired(id, merchant, "EUR", TOTAL, url, "a", "cs_1");
+        SpecificRecord published = voucher
+                ? new OrderProcessing(id, merchant, "T-2001", "EUR", TOTAL, null, null)
+                : new PageClosureRequested(id, merchant);
+        recovery.recover(Map.of(id.toString(), List.of(lost(causeId, published))));
+
+        poll(List.of(new ReceivedEvent(causeId, cause, "t", "k", null)));
+
+        assertThat(jdbc.sql("select concat(action_url, instructions) from orders where order_id = ?")
+                        .param(id)
+                        .query(String.class)
+                        .single())
+                .contains(url);
+        assertThat(jdbc.sql("select causation_id from order_events where order_id = ? and event_type = 'Recovery'")
+                        .param(id)
+                        .query(UUID.class)
+                        .list())
+                .containsExactly(causeId);
     }
 
     @ParameterizedTest
