@@ -158,7 +158,7 @@ final class ComposeIT {
     @Order(Integer.MAX_VALUE)
     @CsvSource({
         "steps, event pause",
-        "steps, event disconnect",
+        "steps, cut_off",
         "--faults paused --rate 1 --every 2, event pause",
         "--faults killed --rate 1 --every 2, event die",
         "--faults out-of-disk --rate 1 --every 2, logged No.space.left"
@@ -167,6 +167,7 @@ final class ComposeIT {
         // Like a terminal, this signals the whole process group.
         CommandLine.Result interrupted = PAYSAGA.program("bash", "-c", """
                 event() { exec docker events --filter label=com.docker.compose.project=$COMPOSE_PROJECT_NAME --filter event=$1; }
+                cut_off() { exec docker events --filter network=${COMPOSE_PROJECT_NAME}_bus --filter event=disconnect; }
                 logged() { docker compose logs --follow --tail 0 | grep -m 1 $1; }
                 perl -e '$SIG{INT} = "DEFAULT"; setpgrp; exec @ARGV' ./paysaga chaos %s --against compose &
                 chaos=$!

@@ -36,11 +36,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -92,7 +92,7 @@ class ConsoleIT {
     private static final AtomicBoolean SHELVES_FAIL = new AtomicBoolean();
 
     /** A test holds it to keep a reconciliation waiting for the shelves, which no other job of the console requests. */
-    private static final ReentrantLock SHELVES = new ReentrantLock();
+    private static final Semaphore SHELVES = new Semaphore(1);
 
     /** How many old orders there are, one each second. Their events have been deleted. */
     private static final AtomicInteger OLD_ORDERS = new AtomicInteger();
@@ -151,8 +151,8 @@ class ConsoleIT {
             boolean shelves = exchange.getRequestURI().toString().contains("shelves");
             boolean fails = UNAVAILABLE.get() || (SHELVES_FAIL.get() && shelves);
             if (shelves) {
-                SHELVES.lock();
-                SHELVES.unlock();
+                SHELVES.acquireUninterruptibly();
+                SHELVES.release();
             }
             exchange.sendResponseHeaders(allowed && !fails ? 200 : 500, body.length);
             exchange.getResponseBody().write(body);
@@ -779,7 +779,7 @@ class ConsoleIT {
     @Test
     void a_waiting_reconciliation_renews_its_lease_and_saves_nothing_once_it_has_lost_it() {
         UUID id;
-        SHELVES.lock();
+        SHELVES.acquireUninterruptibly();
         try {
             await(SHELVES::hasQueuedThreads);
             id = jdbc.queryForObject("select id from reconciliations where status = 'RUNNING'", UUID.class);
@@ -789,7 +789,7 @@ class ConsoleIT {
 
             jdbc.update("update reconciliations set status = 'FAILED', failure = 'taken over' where id = ?", id);
         } finally {
-            SHELVES.unlock();
+            SHELVES.release();
         }
         awaitAnother();
 
