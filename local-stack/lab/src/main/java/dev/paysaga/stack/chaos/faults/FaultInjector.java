@@ -14,13 +14,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /** Causes the faults of a schedule, and ends them. */
@@ -52,8 +51,8 @@ public final class FaultInjector {
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
     private final CountDownLatch abandoned = new CountDownLatch(1);
 
-    /** Each current fault holds the read lock. */
-    private final ReadWriteLock current = new ReentrantReadWriteLock();
+    /** Each current fault holds one permit. */
+    private final Semaphore current = new Semaphore(Integer.MAX_VALUE);
 
     /**
      * @param standbys null for a run without lag and failover
@@ -136,22 +135,22 @@ public final class FaultInjector {
         List<Lock> held = ScheduledFault.occupied(injection.fault(), injection.target()).stream()
                 .map(name -> locks.computeIfAbsent(name, any -> new ReentrantLock(true)))
                 .toList();
-        current.readLock().lock();
+        current.acquireUninterruptibly();
         held.forEach(Lock::lock);
         try {
             // A failover that fails is a finding, which another attempt would hide.
             retry(injection.fault() == Fault.FAILOVER ? Duration.ZERO : RETRYING, () -> cause(injection));
         } finally {
             held.forEach(Lock::unlock);
-            current.readLock().unlock();
+            current.release();
         }
     }
 
     /** Ends the current faults early, and refuses further ones. Returns when all have ended. */
     public void abandon() {
         abandoned.countDown();
-        current.writeLock().lock();
-        current.writeLock().unlock();
+        current.acquireUninterruptibly(Integer.MAX_VALUE);
+        current.release(Integer.MAX_VALUE);
     }
 
     private void retry(Duration atMost, Runnable attempt) {
