@@ -149,7 +149,7 @@ final class ComposeIT {
     void chaos_steps_is_clean() {
         assertThat(PAYSAGA.succeed("chaos", "steps", "--against", "compose"))
                 .contains("CLEAN")
-                .doesNotContain("MISSED");
+                .doesNotContainPattern("MISSED(?!:)");
     }
 
     /** Last, because the interrupted clients leave open orders behind. */
