@@ -101,8 +101,11 @@ final class CardRefunds {
             if (call.kind() == CardCall.Kind.REFUND
                     && call.state() == CardCall.State.REFUSED
                     && snapshot.refunds().stream().noneMatch(shown -> call.id().equals(shown.callId()))) {
+                List<String> unseen = Reasons.RETURNED_TO_MERCHANT.equals(call.refusal())
+                        ? RefundLimits.mayBeRepeatedBy(call, change)
+                        : List.of();
                 fail(call.number(), Objects.requireNonNull(call.refusal()), change);
-                change.put(change.debts().afterRefusal(call.number()));
+                change.put(change.debts().afterRefusal(call.number(), unseen));
             }
         }
     }

@@ -100,8 +100,9 @@ final class PublishedCardWorkOrders {
             if (other instanceof RefundRequested request
                     && id.equals(refundUnknownId(request.getRefundNo(), change))
                     && change.refund(request.getRefundNo()) == null) {
-                // Its key is spent, so any time long ago will do.
                 change.put(PaymentRefund.pending(request.getRefundNo(), request.getAmount(), request.getRestock()));
+                change.put(change.card().promises().withLimit(request.getRefundNo(), request.getMostReturned()));
+                // Its key is spent, so any time long ago will do.
                 change.put(change.plan(CardCall.Kind.REFUND, request.getRefundNo(), request.getAmount(), Instant.EPOCH)
                         .sent(Instant.EPOCH));
             }

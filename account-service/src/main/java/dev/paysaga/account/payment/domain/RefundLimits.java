@@ -45,6 +45,24 @@ final class RefundLimits {
         return call.kind() == Kind.REFUND && maySend ? new RefundLimits(call, change).apply() : call;
     }
 
+    /**
+     * The refunds that an abandoned request may repeat. If it no longer fits, these are all that Paysaga has only found at the provider.
+     * Call it while the request is still pending.
+     */
+    static List<String> mayBeRepeatedBy(CardCall abandoned, CardChange change) {
+        var limits = new RefundLimits(abandoned, change);
+        if (!limits.exceedsWhatCallerKnew() && abandoned.amount() <= limits.room()) {
+            return List.of();
+        }
+        return change.refunds().stream()
+                .filter(PaymentRefund::isClaimed)
+                .map(PaymentRefund::refundNo)
+                .filter(number -> change.call(Kind.REFUND, number)
+                        .filter(own -> own.open() || own.sends() > 0)
+                        .isEmpty())
+                .toList();
+    }
+
     private CardCall apply() {
         if (call.state() == State.PLANNED && RefundKind.of(call.number()) == RefundKind.CANCELLATION && room() > 0) {
             change.put(PaymentRefund.pending(call.number(), room(), List.of()));
@@ -95,7 +113,7 @@ final class RefundLimits {
     /** The pending refunds that cannot reach the payer before this one. */
     private Stream<CardCall> unsent() {
         return change.openCalls().stream()
-                .filter(other -> other.kind() == Kind.REFUND)
+                .filter(other -> other.kind() == Kind.REFUND && !other.id().equals(call.id()))
                 .filter(other ->
                         other.state() == State.REFUSED || other.state() == State.PLANNED && later.contains(other));
     }

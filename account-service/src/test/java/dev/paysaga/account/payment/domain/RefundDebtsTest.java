@@ -169,6 +169,23 @@ class RefundDebtsTest {
     }
 
     @Test
+    void a_recovered_unknown_refund_keeps_what_its_sender_knew() {
+        play("dashboard d 300");
+        var restored = new CardStory();
+        story.decisions.forEach(restored::apply);
+        int kept = story.decisions.size();
+        play("unseen operator r 300 new knows=0, restored, hours 24");
+        story.decisions.stream().skip(kept).forEach(lost -> restored.restore(lost.events(), story.received));
+        restored.receive(story.received.getLast());
+
+        restored.play("resolve RETURN, " + snapshot());
+
+        assertThat(restored.openWorkOrders())
+                .map(id -> restored.workOrders.get(id).kind())
+                .containsExactly(AccountWorkOrder.Kind.REFUND_UNCLEAR);
+    }
+
+    @Test
     void a_write_off_by_a_replica_of_release_0_5_0_stands() {
         play("shop r 300, fails r");
         Card card = story.payment.requireCard();

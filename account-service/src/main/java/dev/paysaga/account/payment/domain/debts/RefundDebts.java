@@ -223,19 +223,31 @@ public final class RefundDebts {
         return purposes.get(refundNo) instanceof RefundPurpose published && published.amount() == amount;
     }
 
-    /** The provider has refused a request, or staff have given it up. A dashboard refund that overtook it may be meant for the same return. */
-    public RefundDebts afterRefusal(String failed) {
-        return reconsider(failed, purpose -> isAfter(purpose.refundNo(), failed) && request(purpose) == Request.NONE);
+    /**
+     * The provider has refused a request, or staff have given it up. A dashboard refund that overtook it may be meant for the same return.
+     *
+     * @param unseen further such refunds, which its sender did not know of. An earlier answer about one did not concern this failure
+     */
+    public RefundDebts afterRefusal(String failed, Collection<String> unseen) {
+        return reconsider(
+                failed,
+                purpose -> unseen.contains(purpose.refundNo())
+                        || purpose.basis() != Basis.GUESSED
+                                && isAfter(purpose.refundNo(), failed)
+                                && request(purpose) == Request.NONE);
     }
 
     /** Staff see a failure at the provider before Paysaga does, so an open request may be their retry, or repeat their dashboard refund. */
     public RefundDebts afterFailureAtProvider(String failed) {
         boolean inDashboard = purposes.get(failed) instanceof RefundPurpose debt && request(debt) == Request.NONE;
-        return reconsider(failed, purpose -> switch (request(purpose)) {
-            case UNSENT -> inDashboard || purpose.basis() == Basis.ASSUMED;
-            case SENT -> inDashboard;
-            case NONE, ENDED -> false;
-        });
+        return reconsider(
+                failed,
+                purpose -> purpose.basis() != Basis.GUESSED
+                        && switch (request(purpose)) {
+                            case UNSENT -> inDashboard || purpose.basis() == Basis.ASSUMED;
+                            case SENT -> inDashboard;
+                            case NONE, ENDED -> false;
+                        });
     }
 
     private RefundDebts reconsider(String failed, Predicate<RefundPurpose> mayRepeat) {
@@ -244,8 +256,7 @@ public final class RefundDebts {
         }
         RefundDebts next = this;
         for (RefundPurpose purpose : all().toList()) {
-            boolean takenForNew =
-                    purpose.basis() != Basis.GUESSED && purpose.replaces().isEmpty();
+            boolean takenForNew = purpose.unclear() == 0 && purpose.replaces().isEmpty();
             if (takenForNew && purpose.waived() == 0 && !isVoid(purpose) && mayRepeat.test(purpose)) {
                 next = next.unstated(purpose.refundNo(), purpose.amount(), purpose.byStaff());
             }
