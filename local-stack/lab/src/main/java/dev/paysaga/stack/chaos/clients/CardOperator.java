@@ -81,13 +81,9 @@ record CardOperator(Services services, String orderId, Returns returns) {
     private boolean answer(String id) {
         for (JsonNode refund : refunds()) {
             if (refund.path("asked").asBoolean()) {
-                Attempt asked = attempt(refund);
-                Answer response = asked.retry()
-                        ? resolve(
-                                id,
-                                Action.RETRY,
-                                Map.of("refundNo", returns.first(asked.item()).number()))
-                        : resolve(id, Action.RETURN, Map.of());
+                Answer response = returns.repeatedBy(attempt(refund))
+                        .map(repeated -> resolve(id, Action.RETRY, Map.of("refundNo", repeated.number())))
+                        .orElseGet(() -> resolve(id, Action.RETURN, Map.of()));
                 return response.status() == 200;
             }
         }

@@ -84,12 +84,11 @@ public final class Returns {
                 .findFirst();
     }
 
-    /** The refund with which the item was returned. */
-    Attempt first(String item) {
+    /** The other refund with which its item was returned: the one that it retries, or one that someone sent unaware of it. */
+    Optional<Attempt> repeatedBy(Attempt asked) {
         return attempts().stream()
-                .filter(attempt -> attempt.item().equals(item))
-                .findFirst()
-                .orElseThrow();
+                .filter(other -> other.item().equals(asked.item()) && !other.retry() && !other.equals(asked))
+                .findFirst();
     }
 
     @Override
