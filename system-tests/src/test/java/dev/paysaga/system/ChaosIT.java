@@ -78,6 +78,33 @@ class ChaosIT {
                         "records-expired,topic-recreated,partitions-added,registry-emptied,kafka-emptied"));
     }
 
+    /** The full disk is a trigger, which would outlive the stack. */
+    @Test
+    @Tag("chaos")
+    void ctrl_c_during_a_fault_stops_a_stack_that_works_again() {
+        CommandLine paysaga = new CommandLine("chaos-interrupted").fresh().sharingClasses();
+        try {
+            // Like a terminal, this signals the whole process group.
+            CommandLine.Result interrupted = paysaga.program("bash", "-c", """
+                    perl -e '$SIG{INT} = "DEFAULT"; setpgrp; exec @ARGV' ./paysaga chaos --faults out-of-disk --rate 1 --every 2 &
+                    chaos=$!
+                    grep -m 1 'No space left' <(tail -F --pid $chaos "$PAYSAGA_STATE"/logs/{order,inventory,account}-db.log 2> /dev/null)
+                    kill -INT -- -$chaos
+                    wait $chaos
+                    """);
+
+            assertThat(interrupted.output()).contains("No space left");
+            assertThat(interrupted.code()).as(interrupted.output()).isEqualTo(130);
+            assertThat(paysaga.stack().alive()).isEmpty();
+            paysaga.succeed("up");
+            assertThat(paysaga.succeed("publish", "order.requests", "examples/orders.json"))
+                    .contains("1 PAID");
+            paysaga.succeed("reconcile", "--wait", "180");
+        } finally {
+            paysaga.discard();
+        }
+    }
+
     /** Only runs with random faults import the provider's statements. */
     private static void assertCleanWithStatements(CommandLine.Result chaos) {
         assertClean(chaos);

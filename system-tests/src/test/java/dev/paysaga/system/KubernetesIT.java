@@ -3,6 +3,7 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +66,15 @@ final class KubernetesIT {
                 install("local", KubernetesReadme.commands("Run it locally").getLast());
 
         assertThat(output).contains("http://localhost:8080/");
+        for (String service : Databases.SERVICES) {
+            String takeover = onNode("local-takeover-" + service, """
+                    kubectl -n paysaga exec deployment/%1$s-service -- env | grep TAKEOVER
+                    kubectl -n paysaga logs deployment/%1$s-service
+                    """.formatted(service));
+            assertThat(takeover)
+                    .contains("SAGA_TAKEOVER_QUICK=true", "Started")
+                    .doesNotContain("refuses the short session");
+        }
         onNode("local-secrets", """
                 before=$(kubectl -n paysaga get secrets -o jsonpath={..data})
                 for verb in create apply; do k8s/overlays/local/secrets | kubectl $verb -f - 2> /dev/null || true; done
