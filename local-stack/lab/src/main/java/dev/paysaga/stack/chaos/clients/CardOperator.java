@@ -82,12 +82,22 @@ record CardOperator(Services services, String orderId, Returns returns) {
         for (JsonNode refund : refunds()) {
             if (refund.path("asked").asBoolean()) {
                 Answer response = returns.repeatedBy(attempt(refund))
-                        .map(repeated -> resolve(id, Action.RETRY, Map.of("refundNo", repeated.number())))
+                        .map(repeated -> resolve(id, Action.RETRY, Map.of("refundNo", refundNo(repeated))))
                         .orElseGet(() -> resolve(id, Action.RETURN, Map.of()));
                 return response.status() == 200;
             }
         }
         return false;
+    }
+
+    /** The provider chooses the number of a dashboard refund. */
+    private String refundNo(Attempt attempt) {
+        return refunds().stream()
+                .map(refund -> refund.path("refundNo").asText())
+                .filter(number ->
+                        returns.attempt(number).filter(attempt::equals).isPresent())
+                .findFirst()
+                .orElse(attempt.number());
     }
 
     private Attempt attempt(JsonNode refund) {
