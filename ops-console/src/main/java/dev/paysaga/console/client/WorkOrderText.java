@@ -281,7 +281,7 @@ public record WorkOrderText(
     private static WorkOrderText unclearRefund(String cause, String order, String amount) {
         return new WorkOrderText(
                 "A refund for " + order
-                        + " may be the retry of a failed one, or a new return. The amount in question is " + amount
+                        + " may repeat another one, or be a new return. The amount in question is " + amount
                         + ".",
                 (cause.equals("BY_STAFF")
                                 ? "Ask the colleague who made this refund what it was for."

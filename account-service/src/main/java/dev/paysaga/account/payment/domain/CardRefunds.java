@@ -6,6 +6,7 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.PENDING;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundState;
 import dev.paysaga.account.payment.domain.debts.RefundState.Money;
 import dev.paysaga.account.payment.domain.debts.RefundState.Request;
@@ -101,11 +102,11 @@ final class CardRefunds {
             if (call.kind() == CardCall.Kind.REFUND
                     && call.state() == CardCall.State.REFUSED
                     && snapshot.refunds().stream().noneMatch(shown -> call.id().equals(shown.callId()))) {
-                List<String> unseen = Reasons.RETURNED_TO_MERCHANT.equals(call.refusal())
-                        ? RefundLimits.mayBeRepeatedBy(call, change)
-                        : List.of();
+                boolean abandonedExcess =
+                        Reasons.RETURNED_TO_MERCHANT.equals(call.refusal()) && RefundLimits.isExcessive(call, change);
                 fail(call.number(), Objects.requireNonNull(call.refusal()), change);
-                change.put(change.debts().afterRefusal(call.number(), unseen));
+                RefundDebts debts = change.debts().afterRefusal(call.number());
+                change.put(abandonedExcess ? debts.afterAbandonedExcess(call.number()) : debts);
             }
         }
     }

@@ -45,22 +45,10 @@ final class RefundLimits {
         return call.kind() == Kind.REFUND && maySend ? new RefundLimits(call, change).apply() : call;
     }
 
-    /**
-     * The refunds that an abandoned request may repeat. If it no longer fits, these are all that Paysaga has only found at the provider.
-     * Call it while the request is still pending.
-     */
-    static List<String> mayBeRepeatedBy(CardCall abandoned, CardChange change) {
-        var limits = new RefundLimits(abandoned, change);
-        if (!limits.exceedsWhatCallerKnew() && abandoned.amount() <= limits.room()) {
-            return List.of();
-        }
-        return change.refunds().stream()
-                .filter(PaymentRefund::isClaimed)
-                .map(PaymentRefund::refundNo)
-                .filter(number -> change.call(Kind.REFUND, number)
-                        .filter(own -> own.open() || own.sends() > 0)
-                        .isEmpty())
-                .toList();
+    /** Whether this pending refund exceeds the payment or what its caller knew, or was stopped for that. */
+    static boolean isExcessive(CardCall call, CardChange change) {
+        var limits = new RefundLimits(call, change);
+        return limits.exceedsWhatCallerKnew() || call.amount() > limits.room();
     }
 
     private CardCall apply() {
@@ -69,10 +57,10 @@ final class RefundLimits {
             return call.resized(room());
         }
         if (exceedsWhatCallerKnew()) {
-            return refuse(others == balance.chargedBack() ? excessReason() : Reasons.REFUNDED_ELSEWHERE);
+            return refuseExcess(others == balance.chargedBack() ? excessReason() : Reasons.REFUNDED_ELSEWHERE);
         }
         if (call.amount() > room()) {
-            return refuse(excessReason());
+            return refuseExcess(excessReason());
         }
         List<String> unsent = unsent().map(CardCall::number).toList();
         if (call.state() == State.PLANNED) {
@@ -84,6 +72,14 @@ final class RefundLimits {
             return refuse(Reasons.REFUNDED_ELSEWHERE);
         }
         return call;
+    }
+
+    private CardCall refuseExcess(String reason) {
+        if (call.state() == State.UNKNOWN && RefundKind.of(call.number()) == RefundKind.REQUESTED) {
+            // It must stay excessive, even if another refund fails before staff abandon this one.
+            change.put(change.card().promises().withLimit(call.number(), 0L));
+        }
+        return refuse(reason);
     }
 
     private CardCall refuse(String reason) {

@@ -78,7 +78,9 @@ final class RefundQuestions {
                 .toList();
         if (failed.size() != 1) {
             throw new ImpossibleTransition(
-                    "refund " + asked.refundNo() + ", which could repeat any of " + failed, "RETRY without a refundNo");
+                    "refund " + asked.refundNo() + ", which could repeat "
+                            + (failed.isEmpty() ? "a paid refund" : "any of " + failed),
+                    "RETRY without a refundNo");
         }
         return failed.iterator().next();
     }

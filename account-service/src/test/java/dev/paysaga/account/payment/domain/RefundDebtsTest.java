@@ -286,7 +286,7 @@ class RefundDebtsTest {
         words.stream()
                 .filter(word -> word.contains("="))
                 .map(word -> word.split("=", 2))
-                .forEach(part -> replaces.put(part[0].equals("d") ? "~re_outd" : part[0], Long.valueOf(part[1])));
+                .forEach(part -> replaces.put(number(part[0]), Long.valueOf(part[1])));
         Long knows = replaces.remove("knows");
         return new RefundRequested(
                 ORDER,
@@ -301,6 +301,10 @@ class RefundDebtsTest {
                 words.getFirst().equals("operator") ? Boolean.TRUE : null);
     }
 
+    private static String number(String name) {
+        return name.equals("d") ? "~re_outd" : name;
+    }
+
     private void decide(List<String> words) {
         AccountWorkOrder open = open();
         var command = new ResolveWorkOrder(
@@ -308,7 +312,7 @@ class RefundDebtsTest {
                 ORDER,
                 "m",
                 words.getFirst(),
-                words.size() > 1 ? words.get(1) : null,
+                words.size() > 1 ? number(words.get(1)) : null,
                 words.size() > 2 ? Long.valueOf(words.get(2)) : null,
                 "ada",
                 null,

@@ -80,9 +80,11 @@ public final class RefundDebts {
         return parts;
     }
 
-    /** Whether a failed refund has ever left a debt. */
+    /** Whether a failed refund has ever left a debt or a question. */
     public boolean hasHistory() {
-        return !balance.canceled() && debts().findAny().isPresent();
+        return !balance.canceled()
+                && all().filter(purpose -> hasFailed(purpose) && !isVoid(purpose))
+                        .anyMatch(failed -> failed.newReturn() > 0 || failed.basis() == Basis.GUESSED);
     }
 
     /** As in {@link PaymentBalance}. */
@@ -223,31 +225,30 @@ public final class RefundDebts {
         return purposes.get(refundNo) instanceof RefundPurpose published && published.amount() == amount;
     }
 
+    /** The provider has refused a request, or staff have given it up. A dashboard refund that overtook it may be meant for the same return. */
+    public RefundDebts afterRefusal(String failed) {
+        return reconsider(failed, purpose -> isAfter(purpose.refundNo(), failed) && request(purpose) == Request.NONE);
+    }
+
     /**
-     * The provider has refused a request, or staff have given it up. A dashboard refund that overtook it may be meant for the same return.
-     *
-     * @param unseen further such refunds, which its sender did not know of. An earlier answer about one did not concern this failure
+     * Staff have given up a request that would have failed without a debt, had it been certainly unsent. It may repeat a refund that its
+     * sender did not see. Call it after {@link #afterRefusal}, which covers those that overtook it.
      */
-    public RefundDebts afterRefusal(String failed, Collection<String> unseen) {
-        return reconsider(
-                failed,
-                purpose -> unseen.contains(purpose.refundNo())
-                        || purpose.basis() != Basis.GUESSED
-                                && isAfter(purpose.refundNo(), failed)
-                                && request(purpose) == Request.NONE);
+    public RefundDebts afterAbandonedExcess(String failed) {
+        boolean mayRepeat = all().filter(other -> !other.refundNo().equals(failed) && !isVoid(other))
+                .anyMatch(other -> isAfter(failed, other.refundNo()) || other.unclear() == 0 && other.newReturn() > 0);
+        return with(debts().filter(debt -> mayRepeat && debt.refundNo().equals(failed) && debt.basis() != Basis.GUESSED)
+                .map(RefundPurpose::asUnclear));
     }
 
     /** Staff see a failure at the provider before Paysaga does, so an open request may be their retry, or repeat their dashboard refund. */
     public RefundDebts afterFailureAtProvider(String failed) {
         boolean inDashboard = purposes.get(failed) instanceof RefundPurpose debt && request(debt) == Request.NONE;
-        return reconsider(
-                failed,
-                purpose -> purpose.basis() != Basis.GUESSED
-                        && switch (request(purpose)) {
-                            case UNSENT -> inDashboard || purpose.basis() == Basis.ASSUMED;
-                            case SENT -> inDashboard;
-                            case NONE, ENDED -> false;
-                        });
+        return reconsider(failed, purpose -> switch (request(purpose)) {
+            case UNSENT -> inDashboard || purpose.basis() == Basis.ASSUMED;
+            case SENT -> inDashboard;
+            case NONE, ENDED -> false;
+        });
     }
 
     private RefundDebts reconsider(String failed, Predicate<RefundPurpose> mayRepeat) {
@@ -256,17 +257,27 @@ public final class RefundDebts {
         }
         RefundDebts next = this;
         for (RefundPurpose purpose : all().toList()) {
+            // Also after an answer, which did not concern this failure.
             boolean takenForNew = purpose.unclear() == 0 && purpose.replaces().isEmpty();
             if (takenForNew && purpose.waived() == 0 && !isVoid(purpose) && mayRepeat.test(purpose)) {
-                next = next.unstated(purpose.refundNo(), purpose.amount(), purpose.byStaff());
+                boolean mayBeRest = purpose.basis() != Basis.GUESSED && isNewest(purpose);
+                next = next.unstated(purpose.refundNo(), purpose.amount(), purpose.byStaff(), mayBeRest);
             }
         }
         return next;
     }
 
+    private boolean isNewest(RefundPurpose purpose) {
+        return all().noneMatch(other -> !hasFailed(other) && isAfter(other.refundNo(), purpose.refundNo()));
+    }
+
     private RefundDebts unstated(String refundNo, long amount, boolean byStaff) {
+        return unstated(refundNo, amount, byStaff, true);
+    }
+
+    private RefundDebts unstated(String refundNo, long amount, boolean byStaff, boolean mayBeRest) {
         RefundDebts others = without(List.of(refundNo));
-        boolean certain = !others.hasHistory() || others.isAllTheRest(amount);
+        boolean certain = !others.hasHistory() || mayBeRest && others.isAllTheRest(amount);
         Map<String, Long> replaces = certain ? others.spread(amount) : others.guess(amount, byStaff, false);
         return others.with(Stream.of(
                 RefundPurpose.of(refundNo, amount, replaces, certain ? Basis.ASSUMED : Basis.GUESSED, byStaff)));

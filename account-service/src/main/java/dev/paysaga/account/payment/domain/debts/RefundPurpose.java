@@ -74,6 +74,10 @@ public record RefundPurpose(
         return new RefundPurpose(refundNo, newReturn, replaces, waived + more, unclear, basis, byStaff, withheld);
     }
 
+    RefundPurpose asUnclear() {
+        return new RefundPurpose(refundNo, newReturn, replaces, waived, newReturn, Basis.GUESSED, byStaff, withheld);
+    }
+
     RefundPurpose asWithheld() {
         return new RefundPurpose(refundNo, newReturn, replaces, waived, unclear, basis, byStaff, true);
     }

@@ -42,7 +42,7 @@ public record RefundStory(RefundDebts debts, String currency) {
                 asked.unclear() == asked.amount() ? "" : "The remaining " + format(asked.unclear()) + " of refund ";
         return (part.isEmpty() ? "Refund " : part) + asked.refundNo() + " (" + format(asked.amount()) + ") of "
                 + order
-                + " may be the retry of a failed refund, or a new return. RETRY records that it repeats the refund that you give as"
+                + " may repeat another refund, or be a new return. RETRY records that it repeats the refund that you give as"
                 + " refundNo; add an amount if only a part does. RETURN records that it is a new return. Neither sends money. If the payer then"
                 + " lacks money or has too much, another work order opens. " + refunds();
     }
