@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -31,7 +32,7 @@ import org.springframework.stereotype.Component;
 
 /** Leases provider accounts that have work. Each has its own threads and limits, so one that hangs delays no other. */
 @Component
-final class ProviderWorkers implements SmartLifecycle {
+final class ProviderWorkers implements SmartLifecycle, SmartInitializingSingleton {
 
     /** How often a worker looks for payments that became due without waking it, and how long it stays without work. */
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
@@ -70,15 +71,21 @@ final class ProviderWorkers implements SmartLifecycle {
         this.jdbc = jdbc;
     }
 
+    /** Runs before the port opens. After that, waiting clients can hold every connection. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (!service.providers().isEmpty()
+                && accounts.list(null).stream().anyMatch(account -> account.live() != properties.live())) {
+            throw new IllegalStateException(
+                    "account.cards.live is " + properties.live()
+                            + ", but this database has provider accounts of the other mode. Test and live money need separate installations.");
+        }
+    }
+
     @Override
     public synchronized void start() {
         if (running != null || service.providers().isEmpty()) {
             return;
-        }
-        if (accounts.list(null).stream().anyMatch(account -> account.live() != properties.live())) {
-            throw new IllegalStateException(
-                    "account.cards.live is " + properties.live()
-                            + ", but this database has provider accounts of the other mode. Test and live money need separate installations.");
         }
         UUID lease = UUID.randomUUID();
         var workers = new LeasedWorkers(

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -341,8 +342,22 @@ class ProviderAccountsIT extends CardTestBase {
                     .param(merchant)
                     .update();
 
-            assertThatIllegalStateException().isThrownBy(workers::start).withMessageContaining("account.cards.live");
+            assertThatIllegalStateException()
+                    .isThrownBy(workers::afterSingletonsInstantiated)
+                    .withMessageContaining("account.cards.live");
         });
+    }
+
+    /** The port is open by then, and waiting clients can hold every connection. A query that timed out would end the service. */
+    @Test
+    void the_workers_start_without_waiting_for_the_database() {
+        workers.stop();
+        transaction.executeWithoutResult(status -> {
+            jdbc.sql("lock table provider_accounts").update();
+
+            assertThat(CompletableFuture.runAsync(workers::start)).succeedsWithin(Duration.ofSeconds(30));
+        });
+        assertThat(workers.isRunning()).isTrue();
     }
 
     private JsonNode view() {
