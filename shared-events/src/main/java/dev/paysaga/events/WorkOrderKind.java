@@ -25,7 +25,7 @@ public enum WorkOrderKind {
     PROVIDER_MISMATCH("account", "The provider's state of a payment cannot be applied", WRITE_OFF, RETURN),
     REPAID_TWICE("account", "A payer got money back twice, as through a refund and a dispute", WRITE_OFF),
     REFUND_OWED("account", "A card refund failed, and the payer is still owed its amount", PAY_OUT, WRITE_OFF),
-    REFUND_UNCLEAR("account", "A card refund may be the retry of a failed one, or a new return", RETRY, RETURN),
+    REFUND_UNCLEAR("account", "A card refund may repeat another one, or be a new return", RETRY, RETURN),
     CHARGED_BACK("account", "A dispute or returned debit took back money that the payer owes", WRITE_OFF),
     PAYMENT_LOST("account", "The provider has a card payment that was lost in a restore", WRITE_OFF),
     DIFFERENCE_SUSPENDED("account", "A posted difference is in suspense", RETURN, PAY_OUT),

@@ -190,8 +190,8 @@ public final class WorkOrderActions {
                 List.of(new Option(
                         "RETURN",
                         "Mark the refund as failed",
-                        "Moves no money. The payer is then owed %s, and you can refund it again. If the provider still makes"
-                                + " this refund, the payer is repaid twice.",
+                        "Moves no money. The payer is then owed %s, and you can refund it again. If it may repeat another refund,"
+                                + " Paysaga asks you about that first. If the provider still makes this refund, the payer is repaid twice.",
                         Input.NONE));
             case PROVIDER_MISMATCH ->
                 List.of(
