@@ -13,7 +13,7 @@ class FailoverChaosIT {
     @ParameterizedTest
     @ValueSource(strings = {"sync", "async"})
     void every_database_fails_over_under_load_and_no_money_moves_twice(String mode) {
-        var paysaga = new CommandLine("chaos-" + mode);
+        var paysaga = new CommandLine("chaos-" + mode).sharingClasses();
         paysaga.stack().clear();
 
         CommandLine.Result chaos = paysaga.run("chaos", "--standbys", mode, "--minutes", "7", "--rate", "5");

@@ -47,8 +47,8 @@ import picocli.CommandLine.Spec;
                         + " Exits 0 if the run is clean, 1 if it is not, and 3 if it is inconclusive.")
 public final class ChaosCommand extends PaysagaCommand {
 
-    /** From this number of minutes on, faster starts save more time than the creation of their caches takes. */
-    private static final int LONG_RUN_MINUTES = 10;
+    /** From this number of minutes on, overlapping slow starts could keep some service down for a {@link RecoveryProbe}'s whole limit. */
+    private static final int LONG_RUN_MINUTES = 5;
 
     enum Mode {
         RANDOM,

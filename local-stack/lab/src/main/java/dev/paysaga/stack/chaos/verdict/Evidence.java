@@ -83,7 +83,8 @@ public record Evidence(Faults faults, Clients clients, List<Work> work, boolean 
                 .forEach(fault -> missing.add("A fault was not injected: " + fault
                         + ". Remove that cause, or raise --every so that fewer faults overlap."));
         faults.notRecovered()
-                .forEach(fault -> missing.add("No order was paid for five minutes after " + fault + ". " + LESS_LOAD));
+                .forEach(fault -> missing.add("No order was paid for five minutes after " + fault + ". " + LESS_LOAD
+                        + " If later faults kept a service down, raise --every."));
         steps.missed()
                 .forEach(point -> missing.add("Missed: " + point
                         + ". Its order did not get there, or timed out. Stop other programs on this machine."));
