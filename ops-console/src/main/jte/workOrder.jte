@@ -22,7 +22,7 @@
 <div class="note warn" role="status"><p><strong>The payer, the refunds and the disputes cannot be shown.</strong> account-service ${story.problem()}</p></div>
 @endif
 @if(asked != null && asked.hasFailed())
-<div class="note warn" id="not-paid"><p><strong>${asked.wasWithheld() ? "Paysaga did not send " + asked.name() + ", because it could have repaid the payer twice." : Text.capitalized(asked.name()) + " did not reach the payer either."}</strong> If you answer that it is a new return, nothing is sent. The money is then owed, and a new work order lets you repay it.</p></div>
+<div class="note warn" id="not-paid"><p><strong>${asked.wasWithheld() ? "Paysaga did not send " + asked.name() + ", because it could have repaid the payer twice." : Text.capitalized(asked.name()) + " did not reach the payer."}</strong> If you answer that it is a new return, nothing is sent. The money is then owed, and a new work order lets you repay it.</p></div>
 @endif
 @if(order.isOpen() && !order.awaitsApproval() || order.isOpen() && order.isRequest())
 <div class="note plain" id="advice"><p><strong>What to do.</strong> ${text.advice()}</p></div>
