@@ -60,6 +60,40 @@ class DebtsIT extends CardTestBase {
     }
 
     @Test
+    void an_abandoned_request_that_repeats_a_dashboard_refund_is_asked_about_and_leaves_no_debt() {
+        UUID order = paidBy(TestMethod.IDEAL);
+        stripe.refund(page(order), 400);
+        awaitBalance(600);
+        String inDashboard = payment(order).at("/refunds/0/refundNo").asString();
+        workers.stop();
+        poll(new RefundRequested(order, merchant, "R1", "EUR", 400L, null, List.of(), 400L, Map.of(), null));
+        // A call from before the server's start may have been sent.
+        jdbc.sql("""
+                update provider_calls set planned_at = pg_postmaster_start_time() - interval '1 second'
+                where order_id = ? and open
+                """).param(order).update();
+        workers.start();
+        eventually(() -> assertThat(jdbc.sql("""
+                update provider_calls set first_sent_at = now() - interval '25 hours', planned_at = now()
+                where order_id = ? and open and key_spent
+                """).param(order).update()).isOne());
+        awaitDebts(order, "REFUND_UNKNOWN T-1 400");
+
+        resolve(order, "RETURN").expectStatus().isOk();
+
+        awaitDebts(order, "REFUND_UNCLEAR T-1 400");
+        post(
+                        OPS,
+                        "/v1/work-orders/" + openWorkOrders(order).getFirst() + "/resolution",
+                        "{'action': 'RETRY', 'refundNo': '" + inDashboard + "'}")
+                .expectStatus()
+                .isOk();
+        assertThat(debts(order)).isEmpty();
+        assertThat(stripe.traffic().of(Operation.REFUND)).isEmpty();
+        assertThat(merchantBalance()).isEqualTo(600);
+    }
+
+    @Test
     void a_failed_refund_is_owed_until_it_is_paid_elsewhere() {
         UUID order = paidBy(TestMethod.IDEAL_NO_REFUND);
         poll(refund(order, "R1", "EUR", 300));
