@@ -147,16 +147,24 @@ record Returns(Meant first, Meant second, long taken) {
                 });
     }
 
-    /** Names the first failed refund of each item, whether or not it was made good since. */
+    /** Names the first failed refund of each item, whether or not it was made good since. One for a smaller part comes last. */
     static Map<String, Long> replaces(List<Meant> parts, Order order) {
         var replaces = new HashMap<String, Long>();
-        parts.forEach(part ->
-                failed(part.item(), order).ifPresent(refundNo -> replaces.merge(refundNo, part.amount(), Long::sum)));
+        parts.forEach(part -> allFailed(part.item(), order)
+                .filter(refundNo -> Meant.by(refundNo, part.amount()).stream()
+                        .anyMatch(its -> its.item().equals(part.item()) && its.amount() >= part.amount()))
+                .findFirst()
+                .or(() -> failed(part.item(), order))
+                .ifPresent(refundNo -> replaces.merge(refundNo, part.amount(), Long::sum)));
         return replaces;
     }
 
-    /** A refund that Paysaga has refused by itself is retried only while it is owed. The order lacks a dashboard refund that failed at once. */
     static Optional<String> failed(String item, Order order) {
+        return allFailed(item, order).findFirst();
+    }
+
+    /** A refund that Paysaga has refused by itself is retried only while it is owed. The order lacks a dashboard refund that failed at once. */
+    private static Stream<String> allFailed(String item, Order order) {
         Map<String, BalanceFacts.Purpose> facts = order.facts().refunds();
         Stream<String> failed = order.refunds().stream()
                 .filter(refund -> refund.status() == RefundStatus.FAILED)
@@ -168,8 +176,6 @@ record Returns(Meant first, Meant second, long taken) {
                         || order.refund(fact.getKey()).isEmpty())
                 .map(Map.Entry::getKey)
                 .sorted();
-        return Stream.concat(failed, owed)
-                .filter(refundNo -> Meant.isFor(item, refundNo))
-                .findFirst();
+        return Stream.concat(failed, owed).filter(refundNo -> Meant.isFor(item, refundNo));
     }
 }
