@@ -3,6 +3,7 @@ package dev.paysaga.order.domain;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.RefundKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,13 @@ final class Replacements {
         return null;
     }
 
-    /** The order knows a dashboard refund that failed at once only by its debt. */
+    /** The order knows a dashboard refund that failed at once only by its debt, and by what it retried. */
     private static long replaceable(String refundNo, Order now) {
+        if (now.refund(refundNo).isEmpty()
+                && RefundKind.of(refundNo) == RefundKind.OUTSIDE
+                && now.facts().refunds().get(refundNo) instanceof BalanceFacts.Purpose known) {
+            return known.replaces().values().stream().reduce(known.owed(), Long::sum);
+        }
         return now.refund(refundNo)
                 .filter(refund -> refund.status() == RefundStatus.FAILED)
                 .map(Refund::amount)

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What an order of 1000 does with {@code replaces}. The step {@code S 300 R=300} requests a refund, with {@code new} for an empty map.
- * {@code owed} and {@code unclear} are reports of account-service, and the other steps those of {@link CardOrders}.
+ * {@code owed}, {@code unclear} and {@code retry} (of R) are reports of account-service, and the other steps those of {@link CardOrders}.
  */
 class ReplacementsTest {
 
@@ -33,6 +33,8 @@ class ReplacementsTest {
             card   | R 300, RefundCompleted R 300                                         | S 300 R=300        | REFUND_NOT_REPLACEABLE
             card   |                                                                      | S 300 R=300        | REFUND_NOT_REPLACEABLE
             card   | owed ~a 300                                                          | S 300 ~a=300       | accepted
+            card   | R 300, RefundFailed R 300, retry ~a 300                              | S 300 ~a=300       | accepted
+            card   | R 300, RefundFailed R 300, retry ~a 200                              | S 300 ~a=300       | REFUND_NOT_REPLACEABLE
             card   | R 300, RefundFailed R 300, unclear ~a 100                            | S 300 R=300        | ORDER_CHANGED
             card   | R 300, RefundFailed R 300, unclear ~a 100                            | S 300 new          | accepted
             card   | R 300, RefundFailed R 300, paidElsewhere 300                         | S 200 new          | accepted
@@ -101,10 +103,12 @@ class ReplacementsTest {
 
     private static Outcome apply(String step, Order now) {
         String[] words = step.split(" ", -1);
-        if (words[0].equals("owed") || words[0].equals("unclear")) {
+        if (List.of("owed", "unclear", "retry").contains(words[0])) {
             long amount = Long.parseLong(words[2]);
             long owed = words[0].equals("owed") ? amount : 0;
-            var facts = new RefundFacts(words[1], amount, Map.of(), 0L, amount - owed, owed, "GUESSED", true, false);
+            var facts = words[0].equals("retry")
+                    ? new RefundFacts(words[1], 0L, Map.of("R", amount), 0L, 0L, 0L, "GUESSED", true, false)
+                    : new RefundFacts(words[1], amount, Map.of(), 0L, amount - owed, owed, "GUESSED", true, false);
             return new Outcome.Accepted(Reactions.on(
                     new PaymentBalanceChanged(ID, SHOP, "EUR", 0L, 0L, 0L, 300L, 0L, List.of(), 1, List.of(facts)),
                     now));
