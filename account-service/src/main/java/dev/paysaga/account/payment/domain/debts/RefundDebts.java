@@ -290,12 +290,30 @@ public final class RefundDebts {
      * @param unsent the refunds that cannot reach the payer before it
      */
     public RefundDebts beforeSending(String refundNo, boolean informed, Collection<String> unsent) {
+        RefundDebts others = without(unsent).without(List.of(refundNo)).withOpenDebtsTaken();
+        RefundDebts next = with(others.all());
         if (!(purposes.get(refundNo) instanceof RefundPurpose purpose) || purpose.unclear() < purpose.amount()) {
-            return this;
+            return next;
         }
-        Map<String, Long> guess =
-                without(unsent).without(List.of(refundNo)).guess(purpose.amount(), purpose.byStaff(), informed);
-        return with(Stream.of(purpose.replacing(guess, purpose.unclear())));
+        Map<String, Long> guess = others.guess(purpose.amount(), purpose.byStaff(), informed);
+        return next.with(Stream.of(purpose.replacing(guess, purpose.unclear())));
+    }
+
+    /** A refund that was guessed to be a duplicate may instead have paid a debt that is open now. */
+    private RefundDebts withOpenDebtsTaken() {
+        RefundDebts next = this;
+        for (RefundPurpose paid : all().filter(purpose -> !hasFailed(purpose) && purpose.unclear() == purpose.amount())
+                .toList()) {
+            if (!next.isMadeGood(paid.refundNo())) {
+                continue;
+            }
+            Map<String, Long> guess = next.guess(paid.amount(), true, false);
+            RefundDebts moved = next.with(Stream.of(paid.replacing(guess, paid.unclear())));
+            if (!guess.isEmpty() && !moved.isMadeGood(paid.refundNo())) {
+                next = moved;
+            }
+        }
+        return next;
     }
 
     private boolean isAllTheRest(long amount) {
