@@ -217,7 +217,14 @@ public final class RefundDebts {
 
     /** A caller need not know that staff have tried the same return in the dashboard, so its "new return" is not trusted then. */
     private boolean mayRepeatDashboard(long amount) {
-        return debts().anyMatch(debt -> request(debt) == Request.NONE && own(debt) == amount && open(debt) >= amount);
+        RefundDebts certain =
+                without(payingOnAGuess().map(RefundPurpose::refundNo).toList());
+        return debts().anyMatch(
+                        debt -> request(debt) == Request.NONE && own(debt) == amount && certain.open(debt) >= amount);
+    }
+
+    private Stream<RefundPurpose> payingOnAGuess() {
+        return all().filter(purpose -> !hasFailed(purpose) && purpose.unclear() == purpose.amount());
     }
 
     /** A published purpose stands. */
@@ -302,8 +309,7 @@ public final class RefundDebts {
     /** A refund that was guessed to be a duplicate may instead have paid a debt that is open now. */
     private RefundDebts withOpenDebtsTaken() {
         RefundDebts next = this;
-        for (RefundPurpose paid : all().filter(purpose -> !hasFailed(purpose) && purpose.unclear() == purpose.amount())
-                .toList()) {
+        for (RefundPurpose paid : payingOnAGuess().toList()) {
             if (!next.isMadeGood(paid.refundNo())) {
                 continue;
             }
