@@ -14,16 +14,21 @@ import static dev.paysaga.simulation.PaymentWorld.Option.LOST_PAGE;
 import static dev.paysaga.simulation.PaymentWorld.Option.LOST_REFUND;
 import static dev.paysaga.simulation.PaymentWorld.Option.NO_REFUNDS;
 import static dev.paysaga.simulation.PaymentWorld.Option.PENDING_IN_DASHBOARD;
+import static dev.paysaga.simulation.PaymentWorld.Option.PROMPT;
 import static dev.paysaga.simulation.PaymentWorld.Option.SECOND_ATTEMPT;
 import static dev.paysaga.simulation.PaymentWorld.Option.WRONG_SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.explorer.Choreography;
+import dev.paysaga.explorer.Command;
 import dev.paysaga.explorer.Exploration;
 import dev.paysaga.explorer.Explorer;
+import dev.paysaga.saga.EventIds;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
@@ -67,10 +72,41 @@ class PayerSideTest {
         assertThat(found.exhausted()).isTrue();
     }
 
-    @Test
+    /** Four refunds with slow events exceed the heap. So either events arrive at once, or there are three refunds. */
+    static Stream<Named<Choreography>> secondAttempts() {
+        String console = "staff refund in the console";
+        String proposal = "a proposed refund is approved";
+        PaymentWorld once = ONE_CLAIM.and(DASHBOARD_REFUND);
+        PaymentWorld twice = once.and(SECOND_ATTEMPT);
+        return Stream.of(
+                Named.of("each way twice, with prompt events", twice.and(PROMPT).choreography()),
+                Named.of("the console twice, and each other way", withTimes(once, Map.of(console, 2))),
+                Named.of("the dashboard twice, and a proposal", withTimes(twice, Map.of(console, 0))),
+                Named.of("the dashboard twice, and the console", withTimes(twice, Map.of(console, 1, proposal, 0))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("secondAttempts")
     @Tag("exhaustive")
-    void nor_if_staff_try_each_way_twice() {
-        no_payer_pays_twice_or_is_repaid_twice(ONE_CLAIM.and(SECOND_ATTEMPT, DASHBOARD_REFUND));
+    void nor_if_staff_try_each_way_twice(Choreography choreography) {
+        Exploration found = Explorer.exhaustWithLiveness(choreography, 10_000_000);
+        log.info(found.summary());
+        holds(found);
+        assertThat(found.exhausted()).isTrue();
+    }
+
+    private static Choreography withTimes(PaymentWorld world, Map<String, Integer> times) {
+        assertThat(world.choreography().commands()).extracting(Command::name).containsAll(times.keySet());
+        return world.choreography(
+                UnaryOperator.identity(),
+                command -> new Command(
+                        command.name(),
+                        command.participant(),
+                        times.getOrDefault(command.name(), command.times()),
+                        command.scope(),
+                        command.origin(),
+                        command.decision()),
+                EventIds::derive);
     }
 
     static Stream<PaymentWorld> largeWorlds() {
