@@ -152,6 +152,17 @@ final class ComposeIT {
                 .doesNotContainPattern("MISSED(?!:)");
     }
 
+    @Test
+    @Tag("containers")
+    void ending_a_fault_that_never_began_changes_nothing() {
+        ComposeSystem system = PAYSAGA.containers();
+
+        system.connect("inventory", "bus");
+
+        assertThat(system.resume("inventory")).isTrue();
+        assertThat(system.isReady("inventory")).isTrue();
+    }
+
     /** Last, because the interrupted clients leave open orders behind. */
     @ParameterizedTest
     @Tag("containers")

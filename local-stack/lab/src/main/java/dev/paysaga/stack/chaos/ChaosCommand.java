@@ -249,9 +249,12 @@ public final class ChaosCommand extends PaysagaCommand {
         ComposeSystem system = compose();
         var chaos = new Chaos(system, Terminal.OUT);
         var networks = new ContainerNetworks(system);
+        Set<String> running = system.alive();
         Thread interruption = onInterruption(chaos, () -> {
+            // Ctrl-C also ends a docker command that is just starting, so any fault may be half begun or half ended.
+            running.forEach(system::resume);
             networks.close();
-            Databases.SERVICES.forEach(system::launch);
+            running.forEach(system::launch);
         });
         try (networks) {
             return run(chaos, networks, named);

@@ -1,5 +1,6 @@
 package dev.paysaga.stack.processes.compose;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Layout;
@@ -169,7 +170,9 @@ public final class ComposeSystem implements PaymentSystem {
         if (!container.running()) {
             return false;
         }
-        docker("unpause", container.id());
+        if (inspect(container, "State.Paused").asBoolean()) {
+            docker("unpause", container.id());
+        }
         return true;
     }
 
@@ -193,13 +196,19 @@ public final class ComposeSystem implements PaymentSystem {
     }
 
     /**
-     * Adds a container to a network, under the name of its service.
+     * Adds a container to a network, under the name of its service, unless it is there.
      *
      * @param network the name in the compose file
      */
     public void connect(String name, String network) {
         Container container = container(name);
-        docker("network", "connect", "--alias", service(name), networkOf(network), container.id());
+        if (!inspect(container, "NetworkSettings.Networks").has(networkOf(network))) {
+            docker("network", "connect", "--alias", service(name), networkOf(network), container.id());
+        }
+    }
+
+    private static JsonNode inspect(Container container, String field) {
+        return Docker.parse(docker("inspect", "--format", "{{json ." + field + "}}", container.id()));
     }
 
     private String networkOf(String network) {

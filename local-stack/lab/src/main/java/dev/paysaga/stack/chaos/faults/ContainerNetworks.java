@@ -101,8 +101,9 @@ public final class ContainerNetworks implements NetworkFaults {
         return limits;
     }
 
+    /** After Ctrl-C, both the run and the shutdown hook call this. */
     @Override
-    public void close() {
+    public synchronized void close() {
         Set.copyOf(cut).forEach(this::mend);
     }
 }
