@@ -92,7 +92,7 @@ public record WorkOrderText(
             case REFUND_UNKNOWN ->
                 new WorkOrderText(
                         "A refund of " + amount + " for " + order
-                                + " was sent to the provider, which has neither made nor refused it.",
+                                + " may have reached the provider, which has neither made nor refused it.",
                         "Do not refund again yet. Send the technical details to the provider's support. If the refund appears, this work order"
                                 + " closes by itself. Only if they confirm that it never will, choose “Mark the refund as failed”.",
                         null);
