@@ -483,7 +483,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/account:0.7.0
+        image: paysaga/account:0.8.0
         lifecycle:
           preStop:
             sleep:
@@ -634,7 +634,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/console:0.7.0
+        image: paysaga/console:0.8.0
         lifecycle:
           preStop:
             sleep:
@@ -791,7 +791,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/inventory:0.7.0
+        image: paysaga/inventory:0.8.0
         lifecycle:
           preStop:
             sleep:
@@ -940,7 +940,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/notification:0.7.0
+        image: paysaga/notification:0.8.0
         lifecycle:
           preStop:
             sleep:
@@ -1096,7 +1096,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/order:0.7.0
+        image: paysaga/order:0.8.0
         lifecycle:
           preStop:
             sleep:
