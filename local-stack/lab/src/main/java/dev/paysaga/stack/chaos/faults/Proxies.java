@@ -2,14 +2,13 @@ package dev.paysaga.stack.chaos.faults;
 
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.Ports;
+import dev.paysaga.stack.processes.Probe;
 import dev.paysaga.stack.processes.embedded.Wiring;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -46,7 +46,17 @@ public final class Proxies implements NetworkFaults, Wiring {
 
     /** @param ports the ports of the stack */
     public Proxies(Ports ports) {
-        var random = new Random();
+        this(ports, new Random());
+    }
+
+    Proxies(Ports ports, Random random) {
+        // Nothing listens on these yet, so they would seem free.
+        var taken = new HashSet<Integer>();
+        ports.all().forEach(port -> taken.add(port.number()));
+        for (String replica : replicas()) {
+            taken.add(ports.of(replica).number());
+            taken.add(ports.management(replica).number());
+        }
         for (String service : Databases.SERVICES) {
             proxies.put(
                     service + "→" + service + "-db",
@@ -54,20 +64,18 @@ public final class Proxies implements NetworkFaults, Wiring {
                             .map(server -> databases.computeIfAbsent(
                                     server, name -> new TcpProxy(ports.of(name).number())))
                             .toList());
-            int port = freePort(random);
+            int port = freePort(random, taken);
             var proxy = new TcpProxy(port);
             proxies.put(service + "→kafka", List.of(proxy));
             listeners.add(new Listener("FOR" + service.toUpperCase(Locale.ROOT), port, proxy.port()));
         }
     }
 
-    private static int freePort(Random random) {
+    private static int freePort(Random random, Set<Integer> taken) {
         while (true) {
             int port = LOWEST_PORT + random.nextInt(HIGHEST_PORT - LOWEST_PORT);
-            try (var socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
-                return socket.getLocalPort();
-            } catch (IOException taken) {
-                // try another port
+            if (taken.add(port) && Probe.isFree(port)) {
+                return port;
             }
         }
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,25 @@ import org.junit.jupiter.api.Test;
 class ProxiesTest {
 
     private static final Duration WAIT = Duration.ofMillis(300);
+
+    @Test
+    void no_port_is_picked_twice_or_taken_from_a_process_that_has_yet_to_start() {
+        var repeating = new Random() {
+            private int draws;
+
+            @Override
+            public int nextInt(int bound) {
+                return draws++ / 2;
+            }
+        };
+
+        try (var proxies = new Proxies(Ports.from(Map.of("PAYSAGA_SHOP_PORT", "30001")), repeating)) {
+            assertThat(proxies.listeners().stream().map(listener -> listener.port()))
+                    .hasSize(4)
+                    .doesNotHaveDuplicates()
+                    .doesNotContain(30_001);
+        }
+    }
 
     /** Waits must keep their length: otherwise idle threads use all processors, which is another fault than a wrong clock. */
     @Test
