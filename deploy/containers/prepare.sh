@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the secrets of a first start, and gives each container those it needs, readable by no other, and its settings.
+# Gives each container its settings and the secrets that it needs, readable by no other. secrets.sh makes or recovers the secrets.
 #
 #   /containers       this folder of the repository; its owner also owns the secrets
 #   /monitoring       deploy/monitoring of the repository
@@ -25,16 +25,11 @@ if [ -z "${PAYSAGA_DOMAIN:-}" ] && { [ -e /state/server.env ] || [ -e /state/res
 fi
 
 secrets=/state/secrets
+# shellcheck source=secrets.sh
+. /containers/secrets.sh
+refuse_other_keys
 mkdir -p "$secrets"
-
-password() {
-    local file=$secrets/$1.password
-    if [ ! -s "$file" ]; then
-        openssl rand -base64 24 | tr '+/' '-_' | tr -d '\n' > "$file.new"
-        mv "$file.new" "$file"
-    fi
-    cat "$file"
-}
+complete_keys
 
 # give GROUP FILE < content
 give() {
@@ -44,23 +39,18 @@ give() {
     mv "$2.new" "$2"
 }
 
-if [ ! -s "$secrets/jwt-public.pem" ]; then
-    openssl genpkey -quiet -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out "$secrets/jwt-private.pem"
-    openssl pkey -in "$secrets/jwt-private.pem" -pubout -out "$secrets/jwt-public.pem.new"
-    mv "$secrets/jwt-public.pem.new" "$secrets/jwt-public.pem"
-fi
-
 for service in "${SERVICES[@]}"; do
-    # Named as the properties they set: the service reads them as a configuration tree.
-    mine=/give/$service
-    password "${service}_app" | give $SERVICE_GROUP "$mine/spring.datasource.password"
-    password "${service}_relay" | give $SERVICE_GROUP "$mine/saga.relay.password"
-    give $SERVICE_GROUP "$mine/jwt-public.pem" < "$secrets/jwt-public.pem"
-
     database=/give/$service-db
     for role in postgres "${service}_app" "${service}_relay"; do
-        password "$role" | give $POSTGRES_GROUP "$database/$role"
+        password "$role" "$database/$role" | give $POSTGRES_GROUP "$database/$role"
     done
+
+    # Named as the properties they set: the service reads them as a configuration tree.
+    mine=/give/$service
+    give $SERVICE_GROUP "$mine/spring.datasource.password" < "$secrets/${service}_app.password"
+    give $SERVICE_GROUP "$mine/saga.relay.password" < "$secrets/${service}_relay.password"
+    give $SERVICE_GROUP "$mine/jwt-public.pem" < "$secrets/jwt-public.pem"
+
     for script in database.sh roles.sh; do
         give $POSTGRES_GROUP "$database/$script" < "/containers/$script"
     done
@@ -69,17 +59,11 @@ for service in "${SERVICES[@]}"; do
     chmod 750 "$mine" "$database"
 done
 
-for keys in webhook-keys provider-keys; do
-    if [ ! -s "$secrets/$keys" ]; then
-        echo "1 $(openssl rand -base64 32)" > "$secrets/$keys.new"
-        mv "$secrets/$keys.new" "$secrets/$keys"
-    fi
+for keys in "${!KEY_COPIES[@]}"; do
+    give $SERVICE_GROUP "${KEY_COPIES[$keys]}" < "$secrets/$keys"
 done
-give $SERVICE_GROUP /give/account/provider-keys < "$secrets/provider-keys"
-give $SERVICE_GROUP /give/notification/webhook-keys < "$secrets/webhook-keys"
 
 # There is no issuer here: the console and the sample shop sign their own tokens.
-give $SERVICE_GROUP /give/console-key/private.pem < "$secrets/jwt-private.pem"
 chown "0:$SERVICE_GROUP" /give/console-key
 chmod 750 /give/console-key
 
@@ -94,11 +78,12 @@ if [ -n "${PAYSAGA_DOMAIN:-}" ]; then
     chown "$CADDY_USER" /data/caddy
 else
     # For "docker compose run paysaga". A server's command line runs as the owner of /state instead.
-    for secret in "$secrets"/*_app.password "$secrets"/jwt-*.pem; do
+    for secret in "$secrets"/*_app.password "$secrets"/jwt-*.pem "$secrets"/*-keys; do
         give $SERVICE_GROUP "/give/cli/${secret##*/}" < "$secret"
     done
     chown "0:$SERVICE_GROUP" /give/cli
     chmod 750 /give/cli
+    echo "Starting the databases, Kafka and the services. If a container fails, see why with: docker compose logs NAME"
 fi
 
 # A running backup creates and deletes files in its folder.

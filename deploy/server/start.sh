@@ -40,7 +40,7 @@ await_ready() {
 # start_only [NAME...]
 start_only() {
     compose up --detach --wait --wait-timeout 900 --no-build "$@" >&2 < /dev/null && return 0
-    culprit=$(containers | awk -F '\t' '!found && ($2 == "restarting" || $3 ~ /unhealthy/) { print $1; found = 1 }')
+    culprit=$(containers | awk -F '\t' '!found && ($2 == "restarting" || $3 ~ /unhealthy/ || $1 == "prepare" && $3 ~ /^Exited \([1-9]/) { print $1; found = 1 }')
     return 1
 }
 

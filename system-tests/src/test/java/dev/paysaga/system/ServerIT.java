@@ -159,7 +159,14 @@ final class ServerIT {
 
     @Test
     @Order(4)
-    void it_returns_after_all_containers_have_stopped_and_an_upgrade_backs_up_first() throws IOException {
+    void it_returns_after_a_lost_key_and_a_reboot_and_an_upgrade_backs_up_first() throws IOException {
+        String keys = "\"$PAYSAGA_STATE/secrets/webhook-keys\"";
+        String original = SERVER.succeed("cat " + keys);
+        SERVER.succeed("echo \"1 $(head -c 32 /dev/urandom | base64)\" > " + keys);
+        assertThat(SERVER.refusal("./paysaga up")).contains("(webhook-keys) differ", "./paysaga down --volumes");
+        SERVER.succeed("rm " + keys + " && ./paysaga up");
+        assertThat(SERVER.succeed("cat " + keys)).isEqualTo(original);
+
         // As the engine does after a reboot: all at once, and without the container that prepares the secrets.
         SERVER.succeed("ids=\"%s\" && docker kill $ids && docker start $ids".formatted(Server.all("ps")));
         await().pollInterval(Duration.ofSeconds(5))

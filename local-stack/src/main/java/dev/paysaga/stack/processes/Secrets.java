@@ -9,11 +9,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -51,18 +52,30 @@ public final class Secrets {
 
     /** The public key for tokens, as PEM. It is created by the first call. */
     public synchronized Path publicKey() {
-        if (!Files.exists(folder.resolve(PUBLIC))) {
-            try {
+        try {
+            if (!Files.exists(folder.resolve(PRIVATE))) {
                 KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
                 generator.initialize(2048);
-                KeyPair pair = generator.generateKeyPair();
+                Layout.delete(folder.resolve(PUBLIC));
                 write(
                         folder.resolve(PRIVATE),
-                        pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-                write(folder.resolve(PUBLIC), pem("PUBLIC KEY", pair.getPublic().getEncoded()));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("RSA is not available", e);
+                        pem(
+                                "PRIVATE KEY",
+                                generator.generateKeyPair().getPrivate().getEncoded()));
             }
+            if (!Files.exists(folder.resolve(PUBLIC))) {
+                RSAPrivateCrtKey key = privateKey();
+                var numbers = new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent());
+                write(
+                        folder.resolve(PUBLIC),
+                        pem(
+                                "PUBLIC KEY",
+                                KeyFactory.getInstance("RSA")
+                                        .generatePublic(numbers)
+                                        .getEncoded()));
+            }
+        } catch (GeneralSecurityException e) {
+            throw new StackFailure("Cannot use " + folder.resolve(PRIVATE) + ": " + e.getMessage(), e);
         }
         return folder.resolve(PUBLIC);
     }
@@ -115,7 +128,8 @@ public final class Secrets {
                     + "."
                     + base64(json.writeValueAsBytes(claims));
             Signature signature = Signature.getInstance("SHA256withRSA");
-            signature.initSign(KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(privateKey())));
+            publicKey();
+            signature.initSign(privateKey());
             signature.update(unsigned.getBytes(StandardCharsets.US_ASCII));
             return unsigned + "." + base64(signature.sign());
         } catch (GeneralSecurityException | IOException e) {
@@ -123,10 +137,10 @@ public final class Secrets {
         }
     }
 
-    private byte[] privateKey() {
-        publicKey();
-        String text = read(folder.resolve(PRIVATE));
-        return Base64.getMimeDecoder().decode(text.replaceAll("-----[A-Z ]+-----", ""));
+    private RSAPrivateCrtKey privateKey() throws GeneralSecurityException {
+        byte[] der =
+                Base64.getMimeDecoder().decode(read(folder.resolve(PRIVATE)).replaceAll("-----[A-Z ]+-----", ""));
+        return (RSAPrivateCrtKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(der));
     }
 
     private static String base64(byte[] bytes) {
