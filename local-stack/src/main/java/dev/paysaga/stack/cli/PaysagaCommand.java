@@ -71,7 +71,12 @@ public abstract class PaysagaCommand implements Callable<Integer> {
 
     /** The embedded stack of this repository. It prints its progress. */
     protected static Stack stack() {
-        return new Stack(Layout.here(), Ports.from(System.getenv()), Terminal.OUT);
+        Ports ports = Ports.from(System.getenv());
+        if (ports.inDemoContainer()) {
+            throw new StackFailure("This command controls the embedded stack, which needs a JDK."
+                    + " For the containers, use docker compose up, down, kill, start or restart.");
+        }
+        return new Stack(Layout.here(), ports, Terminal.OUT);
     }
 
     /** The last line of a command that has stopped the embedded stack. */

@@ -8,6 +8,7 @@ import dev.paysaga.stack.doctor.domain.HostRules;
 import dev.paysaga.stack.doctor.domain.ServiceRules;
 import dev.paysaga.stack.doctor.domain.ServiceRules.Backup;
 import dev.paysaga.stack.doctor.domain.ServiceRules.Slot;
+import dev.paysaga.stack.processes.ComposeCommands;
 import dev.paysaga.stack.processes.Databases;
 import dev.paysaga.stack.processes.PaymentSystem;
 import dev.paysaga.stack.processes.Sql;
@@ -29,6 +30,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the facts for each check, and passes them to its rule. */
@@ -70,12 +73,14 @@ final class Checks {
     private final PaymentSystem system;
     private final Map<String, String> environment;
     private final Path state;
-    private final Report report = new Report();
+    private final Report report;
 
     private Checks(PaymentSystem system, Map<String, String> environment, Path state) {
         this.state = state;
         this.system = system;
         this.environment = environment;
+        this.report =
+                new Report(system.ports().inDemoContainer() ? ComposeCommands::translate : UnaryOperator.identity());
     }
 
     /** Starts all checks. */
@@ -149,6 +154,9 @@ final class Checks {
             report.add("clocks", "the provider at " + provider, () -> providerClock(URI.create(provider)));
         }
         report.addAll("topics", "kafka", this::topics);
+        for (StoredSecrets stored : StoredSecrets.ALL) {
+            report.add("keys", stored.keyFile(), () -> stored.check(system.databases(), state.resolve("secrets")));
+        }
         report.addAll("provider", "account", this::providers);
         report.addAll("backup", Databases.primary(Databases.CONSOLE), this::backup);
         report.add(
@@ -164,6 +172,15 @@ final class Checks {
     }
 
     private List<Finding> processes() {
+        if (system.ports().inContainer()) {
+            Set<String> alive = system.alive();
+            return Stream.concat(
+                            Stream.of("kafka", "registry"),
+                            Databases.ALL.stream().map(Databases::primary))
+                    .filter(server -> !alive.contains(server))
+                    .map(server -> HostRules.notRunning(server, "not responding"))
+                    .toList();
+        }
         return system.states().stream()
                 // The services have a check of their own.
                 .filter(process -> !Databases.ALL.contains(process.name()))

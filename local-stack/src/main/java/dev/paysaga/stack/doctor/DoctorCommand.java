@@ -23,7 +23,8 @@ public final class DoctorCommand extends PaysagaCommand {
     public Integer call() throws InterruptedException {
         PaymentSystem system = system();
         if (!system.ports().onServer() && system.alive().isEmpty()) {
-            throw new StackFailure("Nothing is running. Start it with: " + Layout.command("up"));
+            throw new StackFailure("Nothing is running. Start it with: "
+                    + (system.ports().inContainer() ? "docker compose up" : Layout.command("up")));
         }
         Path state = Layout.here().state();
         Report report = tlsOnly

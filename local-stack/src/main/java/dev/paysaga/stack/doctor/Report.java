@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Runs checks concurrently, and prints their findings. A check can have several parts, such as one per service. */
@@ -23,6 +24,13 @@ final class Report {
     private record Part(String subject, FutureTask<List<Finding>> task) {}
 
     private final Map<String, List<Part>> checks = new LinkedHashMap<>();
+
+    private final UnaryOperator<String> commands;
+
+    /** @param commands adapts the commands in a text to the place where the user types them */
+    Report(UnaryOperator<String> commands) {
+        this.commands = commands;
+    }
 
     /** Starts a part of a check. {@code subject} names what it reads. */
     void addAll(String check, String subject, Callable<List<Finding>> part) {
@@ -58,7 +66,7 @@ final class Report {
             for (Finding line : lines) {
                 failed |= line.level() == Level.FAILURE;
                 // Errors of other programs can have line breaks and escape sequences.
-                String text = line.text().replaceAll("[\\s\\p{Cc}]+", " ");
+                String text = commands.apply(line.text()).replaceAll("[\\s\\p{Cc}]+", " ");
                 out.printf("%-8s %-14s %s%n", line.level().name().toLowerCase(Locale.ROOT), check.getKey(), text);
             }
         }

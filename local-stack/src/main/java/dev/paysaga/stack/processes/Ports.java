@@ -60,6 +60,11 @@ public final class Ports {
         return onServer() || environment.containsKey("PAYSAGA_IN_CONTAINER");
     }
 
+    /** Whether this program runs in a container of {@code docker compose up}. */
+    public boolean inDemoContainer() {
+        return inContainer() && !onServer();
+    }
+
     /** The host of a process for its clients. */
     public String host(String process) {
         return inContainer() ? process : "127.0.0.1";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ReportTest {
 
-    private final Report report = new Report();
+    private final Report report = new Report(text -> text);
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     @Test
