@@ -40,3 +40,6 @@ saga:
     open-paths: ["/v3/api-docs/**", "/v1/provider-callbacks/*"]
   idempotency.excluded-paths: ["/v1/provider-callbacks/*", "/v1/provider-accounts/**", "/v1/statement-sources/**", "/v1/statement-lines/**", /v1/invoice-searches, /v1/payer-searches, /v1/payer-erasures]
   produces: [account.events, account.compensations, ops.events]
+
+# Kafka's clients log each connection, assignment and seek.
+logging.level.org.apache.kafka: warn

@@ -33,3 +33,6 @@ saga:
     refuse-unknown-parameters: true
     times-with-microseconds: true
   produces: [inventory.events, inventory.compensations, ops.events]
+
+# Kafka's clients log each connection, assignment and seek.
+logging.level.org.apache.kafka: warn

@@ -43,3 +43,6 @@ saga:
   # A stored response would hold the signing secret.
   idempotency.excluded-paths: ["/v1/merchants/*/webhook-endpoints"]
   produces: [ops.events]
+
+# Kafka's clients log each connection, assignment and seek.
+logging.level.org.apache.kafka: warn

@@ -54,5 +54,5 @@ saga:
   # ops.commands takes the commands that post differences to the ledger.
   produces: [ops.events, ops.commands]
 
-# Each poll of the broker opens and closes a client, which would log its metrics.
-logging.level.org.apache.kafka.common.metrics.Metrics: warn
+# Kafka's clients log each connection, assignment and seek.
+logging.level.org.apache.kafka: warn

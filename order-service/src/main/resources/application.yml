@@ -39,3 +39,6 @@ saga:
   idempotency.excluded-paths: [/v1/api-keys, /v1/order-searches]
   # order.requests and ops.commands are written by other systems, ops.events by every service. This service creates them.
   produces: [order.events, order.compensations, order.requests, ops.commands, ops.events]
+
+# Kafka's clients log each connection, assignment and seek.
+logging.level.org.apache.kafka: warn

@@ -21,6 +21,7 @@ public final class RelayLogging implements EnvironmentPostProcessor {
         "org.apache.kafka.connect",
         "org.apache.kafka.common.config",
         "org.apache.kafka.common.utils.AppInfoParser",
+        "org.apache.kafka.common.utils.internals.AppInfoParser",
         "org.apache.kafka.common.telemetry"
     };
 

@@ -33,6 +33,9 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
     /** Partitions are hardly ever added. */
     private static final Duration PARTITIONS_KNOWN_FOR = Duration.ofSeconds(10);
 
+    /** The consumers start after the application, which can take minutes on a busy machine. */
+    private static final Duration START = Duration.ofMinutes(5);
+
     private static final Logger log = LoggerFactory.getLogger(DeliveryWatch.class);
 
     private final BooleanSupplier listening;
@@ -55,6 +58,8 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
     private @Nullable Long failingSince;
 
     private boolean warned;
+
+    private boolean hasListened;
 
     private record Awaited(long at, Map<TopicPartition, Long> ends) {}
 
@@ -97,6 +102,10 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
         if (!listening.getAsBoolean()) {
             fails(now, "this service does not consume yet (see /actuator/health), or a service repairs a gap");
             return;
+        }
+        if (!hasListened) {
+            hasListened = true;
+            failingSince = null;
         }
         try {
             double lag = relayLagSeconds.getAsDouble();
@@ -147,7 +156,7 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
         Long since = failingSince;
         if (since == null) {
             failingSince = now;
-        } else if (!warned && now - since > DeliveryRecord.TOLERATED.toNanos()) {
+        } else if (!warned && now - since > (hasListened ? DeliveryRecord.TOLERATED : START).toNanos()) {
             warned = true;
             log.warn("Events are not delivered, and time-outs are suspended: {}", reason);
         }
