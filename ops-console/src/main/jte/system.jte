@@ -5,6 +5,12 @@
 @template.layout(frame = frame, title = "System", content = @`
 @if(page.isLocal())
 <p class="lead">Try an outage: start test traffic, kill a process, and watch the backlog grow. Start the process again, and the backlog drains. No order is lost or paid twice.</p>
+@elseif(page.composeDemo())
+<p class="lead">Try an outage with these commands, in a terminal in Paysaga's folder. The backlog below grows after the kill, and drains after the start. No order is lost or paid twice.</p>
+<pre id="outage" tabindex="0" role="region" aria-label="Commands for an outage">docker compose exec -d saga paysaga traffic --minutes 1   # two orders per second
+docker compose kill account                               # the orders wait
+docker compose start account                              # they complete
+docker compose run --rm paysaga reconcile --wait 180      # nothing was lost</pre>
 @endif
 <div id="status" hx-get="${frame.root()}/system/status" hx-trigger="load, every 10s" hx-swap="innerHTML"></div>
 <div hx-get="${frame.root()}/system/state" hx-trigger="every 2s" hx-swap="innerHTML">

@@ -52,7 +52,7 @@
 <tbody>
 @for(var capture : order.captures())
 <tr>
-<td data-label="Number">${capture.captureNo()}</td>
+<td data-label="Number">${Text.number(capture.captureNo())}</td>
 <td data-label="Lines">@for(var line : capture.lines())<span class="by">${line.quantity()} × ${line.sku()} <span class="more">${Amounts.format(line.total(), currency)}</span></span> @endfor</td>
 <td class="number" data-label="Amount">${Amounts.format(capture.lines().stream().mapToLong(OrderRows.Line::total).sum(), currency)}</td>
 <td data-label="State">${Text.words(capture.status())} <span class="more">${capture.failure()}</span></td>

@@ -47,7 +47,7 @@
 @for(var call : statement.calls())
 <tr>
 <td data-label="First sent">@template.part.time(at = call.firstSentAt())</td>
-<td data-label="Call">${Text.words(call.kind())} ${call.number()}</td>
+<td data-label="Call">${Text.words(call.kind())} ${Text.number(call.number())}</td>
 <td data-label="Outcome">${Text.words(call.state())}@if(call.open()) <span class="state warn">open</span>@endif</td>
 <td class="number" data-label="Sends">${call.sends()}</td>
 <td data-label="Last response">@if(call.lastStatus() > 0)HTTP ${call.lastStatus()}@endif <code>${call.requestId()}</code><div class="more">${call.detail()}</div></td>

@@ -122,9 +122,7 @@
 </div>
 <div>
 @if(item != null)@template.part.basket(item = item)@endif
-</div>
-</div>
-<h2>How the order was processed</h2>
+<h2 id="saga">How the order was processed</h2>
 @template.part.saga(picture = page.picture())
 <details id="events">
 <summary id="events-summary">Events as a table</summary>
@@ -157,6 +155,8 @@
 </table>
 </div>
 </details>
+</div>
+</div>
 @if(!page.workOrders().isEmpty())
 <h2>Work orders</h2>
 <ul>

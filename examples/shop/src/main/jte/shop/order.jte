@@ -69,9 +69,10 @@
   </section>
   @if(demo)
   <p><a href="/console?order=${order.orderId().toString()}" target="_blank">See this order's saga in the console</a></p>
-  <p class="hint">Try an outage: kill account-service on the console's System page, or with <code>docker compose kill account</code>, and
-    order again. The order waits, and continues when you start the service. If it waits too long, it is canceled and its stock
-    released: after 5 minutes if <code>./paysaga demo</code> started the stack, otherwise after 60 seconds.</p>
+  <p class="hint">Try an outage: stop account-service, and order again. The order waits, and continues when you start the service.
+    With Docker, run <code>docker compose kill account</code>, then <code>docker compose start account</code>. Otherwise use the buttons
+    on the console's System page. An order that waits for 5 minutes is canceled and its stock released; after <code>./paysaga up</code>,
+    the limit is 60 seconds.</p>
   @endif
 </div>
 `)

@@ -49,6 +49,17 @@ class ShopBrowserIT {
         see("#progress .status", "PAID");
         see("#webhooks", "order.paid");
         inspect("paid");
+        openTab("See this order's saga in the console");
+        see("svg.saga", "OrderPaid");
+        await(
+                "the diagram begins in the upper half of the window",
+                () -> Boolean.TRUE.equals(driver.executeScript("""
+                        const top = document.querySelector('svg.saga').getBoundingClientRect().top;
+                        return top >= 0 && top < innerHeight / 2;
+                        """)));
+        assertThat(driver.getPageSource()).contains("(automatic)").doesNotContain("~auto");
+        driver.close();
+        driver.switchTo().window(shop);
 
         String system = openTab("Console");
         click(By.linkText("System"));

@@ -165,9 +165,9 @@ public record SagaPicture(List<Row> rows, Set<String> unavailable, int height) {
         if (time.toMinutes() < 2) {
             return Text.seconds(time.toMillis() / 1000.0);
         }
-        if (time.toHours() < 2) {
-            return time.toMinutes() + " min";
+        if (time.toHours() < 1) {
+            return time.toMinutes() + " min " + time.toSecondsPart() + " s";
         }
-        return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " d";
+        return time.toDays() < 2 ? time.toHours() + " h " + time.toMinutesPart() + " min" : time.toDays() + " d";
     }
 }

@@ -42,6 +42,11 @@ public final class Text {
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
+    /** The number of a capture or refund. An automatic capture has an internal one. */
+    public static @Nullable String number(@Nullable String number) {
+        return "~auto".equals(number) ? "(automatic)" : number;
+    }
+
     /** A number with its noun, such as {@code 1 order} and {@code 2 orders}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");

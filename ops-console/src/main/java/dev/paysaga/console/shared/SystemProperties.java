@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param traceUrl link from an order's page to your trace viewer, with {traceId} in place of the id; without it the page shows the
  *     id only
  * @param apiUrl the base URL at which shops reach the API, for the sample order on the set-up page
+ * @param composeDemo whether pages name the commands of Docker Compose, for outages and advice; set by docker-compose.yml
  * @param localStack set by {@code ./paysaga}; null elsewhere
  */
 @ConfigurationProperties("paysaga.console")
@@ -25,6 +26,7 @@ public record SystemProperties(
         @DefaultValue Map<String, List<URI>> instances,
         @Nullable String traceUrl,
         @DefaultValue("https://pay.example.com") String apiUrl,
+        @DefaultValue("false") boolean composeDemo,
         @Nullable LocalStack localStack) {
 
     private static final String TRACE_ID = "{traceId}";

@@ -2,6 +2,7 @@ package dev.paysaga.console.system;
 
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.page.Pages;
+import dev.paysaga.console.shared.SystemProperties;
 import dev.paysaga.console.system.LocalProcesses.LocalProcess;
 import dev.paysaga.console.system.SystemReader.SystemState;
 import java.util.ArrayList;
@@ -25,12 +26,15 @@ public class SystemPage {
     private final SystemReader system;
     private final ObjectProvider<LocalProcesses> processes;
     private final ObjectProvider<TrafficPages> traffic;
+    private final boolean composeDemo;
 
     SystemPage(
             Pages pages,
             SystemReader system,
             ObjectProvider<LocalProcesses> processes,
-            ObjectProvider<TrafficPages> traffic) {
+            ObjectProvider<TrafficPages> traffic,
+            SystemProperties properties) {
+        this.composeDemo = properties.composeDemo();
         this.pages = pages;
         this.system = system;
         this.processes = processes;
@@ -53,9 +57,14 @@ public class SystemPage {
      *
      * @param servers the databases, broker and registry of the embedded stack; empty elsewhere
      * @param traffic null outside the embedded stack
+     * @param composeDemo whether to name Docker's commands in place of the embedded stack's buttons
      */
     public record Content(
-            List<Row> rows, Map<String, Long> lag, List<LocalProcess> servers, TrafficPages.@Nullable Content traffic) {
+            List<Row> rows,
+            Map<String, Long> lag,
+            List<LocalProcess> servers,
+            TrafficPages.@Nullable Content traffic,
+            boolean composeDemo) {
 
         /** Whether this is the embedded stack. */
         public boolean isLocal() {
@@ -92,7 +101,8 @@ public class SystemPage {
                 .filter(process -> rows.stream().noneMatch(row -> Objects.equals(row.process(), process)))
                 .toList();
         TrafficPages generator = traffic.getIfAvailable();
-        return new Content(rows, state.consumerLag(), servers, generator == null ? null : generator.content());
+        return new Content(
+                rows, state.consumerLag(), servers, generator == null ? null : generator.content(), composeDemo);
     }
 
     private static boolean isSame(LocalProcess process, Instance instance) {

@@ -39,9 +39,7 @@ public final class DemoShop {
                 .with("GET /console", exchange -> signIn(exchange, console, tokens))
                 .with("GET /docs", exchange -> exchange.redirect(api + "/docs"))
                 .start();
-        System.out.printf(
-                "Shop:               %s%nConsole, signed in: %1$s/console%nMerchant API:       %s%nAPI reference:      %2$s/docs%n",
-                settings.publicUrl(), api);
+        System.out.println("The shop is open at " + settings.publicUrl());
     }
 
     /** @return the webhook secret */
@@ -64,7 +62,7 @@ public final class DemoShop {
     /** The token is in the fragment, which browsers do not send to servers. */
     private static void signIn(Exchange exchange, String console, DemoTokens tokens) throws IOException {
         String order = exchange.parameter("order", "|[0-9a-f-]{36}");
-        String page = order.isEmpty() ? "/" : "/orders/" + order;
+        String page = order.isEmpty() ? "/" : "/orders/" + order + "%23saga";
         exchange.redirect(console + "/sign-in?to=" + page + "#token=" + tokens.operator());
     }
 }
