@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code ./paysaga} with its own ports and folder, so that several stacks can run at the same time. */
 final class CommandLine {
@@ -180,6 +182,11 @@ final class CommandLine {
 
     /** Starts a command that does not end by itself, and ends it after its first line. */
     String firstLine(String... arguments) {
+        return secondLine(null, arguments);
+    }
+
+    /** The same for its second line, unless the action on the first one is null. */
+    String secondLine(@Nullable Consumer<String> afterFirst, String... arguments) {
         var command = new ArrayList<String>();
         command.add(program.toString());
         command.addAll(List.of(arguments));
@@ -189,6 +196,9 @@ final class CommandLine {
         try {
             Process process = builder.start();
             try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+                if (afterFirst != null) {
+                    afterFirst.accept(String.valueOf(output.readLine()));
+                }
                 return String.valueOf(output.readLine());
             } finally {
                 process.descendants().forEach(ProcessHandle::destroy);
@@ -213,34 +223,41 @@ final class CommandLine {
 
     /** Runs a program and waits until it ends. The exit code is 127 if it does not exist. */
     Result program(String program, String... arguments) {
-        var command = new ArrayList<String>();
-        command.add(program);
-        command.addAll(List.of(arguments));
         try {
             Path output = Files.createTempFile("paysaga-", ".out");
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .directory(Repository.ROOT.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile());
-            builder.environment().putAll(environment);
             Process process;
             try {
-                process = builder.start();
+                process = start(output, program, arguments);
             } catch (IOException e) {
                 return new Result(127, e.getMessage());
             }
-            process.getOutputStream().close();
             if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
-                throw new IllegalStateException(command + " did not end: " + Files.readString(output));
+                throw new IllegalStateException(
+                        program + List.of(arguments) + " did not end: " + Files.readString(output));
             }
             return new Result(process.exitValue(), Files.readString(output));
         } catch (IOException e) {
-            throw new IllegalStateException("cannot run " + command, e);
+            throw new IllegalStateException("cannot run " + program, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
+    }
+
+    /** Starts a program in the repository's root, with its output in a file. */
+    Process start(Path output, String program, String... arguments) throws IOException {
+        var command = new ArrayList<String>();
+        command.add(program);
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(Repository.ROOT.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        process.getOutputStream().close();
+        return process;
     }
 
     /** The same stack, for direct calls. */

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.stack.client.Merchant;
 import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Await;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,14 +41,14 @@ final class Readme {
         }
     }
 
-    /** The command prints only new events, and does not tell when it is ready for them. */
+    /** The command prints only new events, and says when it is ready for them. */
     private static String firstEvent(CommandLine paysaga, String[] arguments) {
-        var line = CompletableFuture.supplyAsync(() -> paysaga.firstLine(arguments), Thread::startVirtualThread);
         Merchant merchant = new Services(paysaga.stack()).merchant("m-" + UUID.randomUUID());
-        Await.until("an event is printed", 180, () -> {
-            merchant.place(Merchant.order(UUID.randomUUID().toString(), "alice", "EUR", "tea", 1, 100));
-            return Await.holds(Duration.ofSeconds(1), line::isDone);
-        });
-        return line.join();
+        return paysaga.secondLine(
+                first -> {
+                    assertThat(first).startsWith("Waiting for new events on ");
+                    merchant.place(Merchant.order("T-1", "alice", "EUR", "tea", 1, 100));
+                },
+                arguments);
     }
 }

@@ -1,6 +1,8 @@
 package dev.paysaga.stack.control;
 
 import dev.paysaga.stack.cli.PaysagaCommand;
+import dev.paysaga.stack.cli.Terminal;
+import dev.paysaga.stack.processes.embedded.Stack;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,7 +21,17 @@ public final class DownCommand extends PaysagaCommand {
         if (volumes || domain != null) {
             throw usageError("--volumes is for a server. To delete the data of the local stack, use: up --fresh");
         }
-        stack().down();
+        Stack stack = stack();
+        if (stack.isRunning()) {
+            Terminal.OUT.println("Stopping the local stack ...");
+            stack.down();
+            Terminal.OUT.println(howToStart());
+        } else {
+            // Still resets what lasts until the next down.
+            stack.down();
+            Terminal.OUT.println("The local stack is not running."
+                    + (system() instanceof Stack ? "" : " To stop the containers, run: docker compose down"));
+        }
         return 0;
     }
 }

@@ -31,6 +31,9 @@ public final class TailCommand extends PaysagaCommand {
         try (var tail = new Tail(
                 ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), topics, fromBeginning || noFollow)) {
             var avro = new RegisteredAvro(system.registryUrl());
+            if (!fromBeginning && !noFollow) {
+                note("Waiting for new events on " + String.join(", ", topics) + ". Press Ctrl-C to stop.");
+            }
             BooleanSupplier more = noFollow ? tail.beforePresentEnd() : () -> true;
             tail.follow(
                     seen -> Terminal.OUT.println(TailLine.of(seen, avro)),

@@ -416,7 +416,7 @@ public final class Stack implements PaymentSystem, Standbys {
         new Tuning(layout).disable();
         List<String> names = RunningProcess.names(layout);
         if (names.stream().map(name -> RunningProcess.find(layout, name)).anyMatch(Stack::isArchiving)) {
-            out.println("Stopping. This first time it takes longer, so that later starts are faster ...");
+            out.println("This first stop takes longer, so that later starts are faster ...");
         }
         List<String> services = names.stream().filter(Stack::isService).toList();
         stopTogether(services);
