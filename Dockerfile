@@ -2,10 +2,10 @@
 #
 #   docker build --build-arg SERVICE=order --tag paysaga/order .
 #
-# The target "cli" is the command line of Compose and of a server, with the tools for backups.
+# The target "commands" is the command line of Compose. "cli" is that of a server, with the tools for backups.
 
 ARG JRE=eclipse-temurin:25-jre
-ARG MAVEN=maven:3-eclipse-temurin-25
+ARG MAVEN=maven:3.9.16-eclipse-temurin-25
 ARG POSTGRES=postgres:17
 # "none" builds faster, and the service then starts more slowly.
 ARG CLASS_ARCHIVE=trained
@@ -14,9 +14,7 @@ ARG CLASS_ARCHIVE=trained
 FROM ${MAVEN} AS build
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 \
-    mvn --batch-mode --quiet -Dquick -Dcyclonedx.skip=false -Dregistry.skip --also-make package \
-        --projects order-service,inventory-service,account-service,notification-service,ops-console,local-stack,local-stack/sandbox,examples/shop
+RUN --mount=type=cache,target=/root/.m2 bash deploy/image/build
 
 # Libraries change seldom, the application often: each becomes a layer of its own.
 # The sandbox and the shop stay one jar each, because the tool that extracts layers needs Spring.
@@ -34,11 +32,19 @@ RUN find /layers -type f -exec touch --date 1980-02-01T00:00Z {} +
 
 FROM build AS cli-jars
 RUN mkdir /cli && cp -r local-stack/target/lib /cli/ && cp local-stack/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
-    && install -D -m 644 -t /cli/examples examples/*.json \
     && rm -f /cli/lib/embedded-postgres-binaries-* \
     && find */src/main/resources/db saga-starter/*/src/main/resources/db -name 'V*.sql' -printf '%f\n' | sort -u > /cli/migrations
 
 FROM ${JRE} AS jre
+
+FROM jre AS commands
+LABEL org.opencontainers.image.title="paysaga commands"
+COPY --from=cli-jars /cli /opt/paysaga
+COPY --chmod=755 deploy/image/paysaga /usr/local/bin/
+WORKDIR /opt/paysaga
+USER 10001:10001
+ENTRYPOINT ["paysaga"]
+CMD ["--help"]
 
 # Based on the databases' image, so that pg_dump has their version.
 FROM ${POSTGRES} AS cli
@@ -47,12 +53,12 @@ RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends restic 
     && rm -rf /var/lib/apt/lists/* && install -d -m 1777 /work
 COPY --from=jre /opt/java/openjdk /opt/java/openjdk
 COPY --from=cli-jars /cli /opt/paysaga
+COPY --chmod=755 deploy/image/paysaga /usr/local/bin/
 ENV PATH=/opt/java/openjdk/bin:$PATH HOME=/work
 WORKDIR /work
 USER 10001:10001
 STOPSIGNAL SIGTERM
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=60", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", \
-    "--enable-native-access=ALL-UNNAMED", "-Dpaysaga.home=/opt/paysaga", "-Dpaysaga.state=/state", "-jar", "/opt/paysaga/paysaga.jar"]
+ENTRYPOINT ["paysaga"]
 CMD ["--help"]
 
 # The lock makes the services train one after the other, because a server builds while it runs.

@@ -1,11 +1,12 @@
 # The whole system on this machine:   docker compose up
 # Then open the sample shop:          http://127.0.0.1:8088, which links to the console and the API reference
+# The full log of a container:        docker compose logs order-db
 # Commands, without a JDK:            docker compose run --rm paysaga reconcile
 # Without the shop and its demo data: docker compose up --scale shop=0
 # With metrics and traces:            PAYSAGA_TRACING=on docker compose --profile observability up
 # Three brokers, two of each service: docker compose -f docker-compose.yml -f docker-compose.replicas.yml up --wait
 #
-# Data survives down and up; "docker compose down --volumes" deletes it. Secrets are created at the first start, in .paysaga/secrets.
+# Data survives down and up; "docker compose down --volumes" deletes it. Secrets are in .paysaga/secrets, and in the volumes.
 # Every port can be changed by its variable, such as PAYSAGA_ORDER_PORT.
 #
 # Needs Docker Engine 25 and Compose 2.24.4, or newer. Podman, and older engines: see docker-compose.podman.yml.
@@ -20,6 +21,8 @@ x-hardened: &hardened
 x-postgres: &postgres
   <<: *hardened
   image: postgres:17
+  # "up" then leaves its log out of the terminal, and still reports a failed start.
+  attach: false
   user: "999:999"
   entrypoint: ["bash", "/run/secrets/paysaga/database.sh"]
   command:
@@ -60,7 +63,7 @@ x-postgres: &postgres
 
 x-postgres-environment: &postgres-environment
   POSTGRES_PASSWORD_FILE: /run/secrets/paysaga/postgres
-  POSTGRES_INITDB_ARGS: --auth-host=scram-sha-256 --encoding=UTF8 --locale-provider=builtin --builtin-locale=C.UTF-8 --locale=C
+  POSTGRES_INITDB_ARGS: --auth-local=trust --auth-host=scram-sha-256 --encoding=UTF8 --locale-provider=builtin --builtin-locale=C.UTF-8 --locale=C
 
 x-service: &service
   <<: *hardened
@@ -92,6 +95,17 @@ x-service-environment: &service-environment
   SAGA_ADMISSION_OTHERSENDERS:
   # Empty unless PAYSAGA_TRACING is set: nothing is exported.
   OTEL_EXPORTER_OTLP_ENDPOINT: ${PAYSAGA_TRACING:+http://jaeger:4318}
+  # Logs for a terminal: without the libraries' routine messages, and without advice for production. A server removes this.
+  SPRING_APPLICATION_JSON: >-
+    {"logging": {"include-application-name": false, "pattern.dateformat": "HH:mm:ss", "level": {
+    "root": "${PAYSAGA_LIBRARY_LOG_LEVEL:-warn}", "org.apache.kafka": "${PAYSAGA_LIBRARY_LOG_LEVEL:-error}", "dev.paysaga": "info",
+    "dev.paysaga.saga.jdbc.DayPartitions": "warn", "dev.paysaga.saga.inbox.kafka.TopicCreation": "warn",
+    "dev.paysaga.saga.ops.OpsAutoConfiguration": "error", "dev.paysaga.order.api.gateway.GatewayConfiguration": "error"}}}
+
+x-command-line: &command-line
+  <<: *hardened
+  image: paysaga/cli:0.8.0
+  build: { context: ., target: commands }
 
 # Networks that may get webhooks besides the public ones. The shop's container has a private address, which the engine chooses.
 x-webhook-networks: &webhook-networks ${PAYSAGA_WEBHOOKS_ALLOW-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}
@@ -109,7 +123,7 @@ x-listens: &listens
   retries: 3
 
 services:
-  # Makes the secrets, hands out settings and ends. The only container that is root, and it has no network.
+  # Makes the secrets, hands out settings and ends. It is root, and has no network.
   prepare:
     image: postgres:17
     entrypoint: ["bash", "/containers/prepare.sh"]
@@ -193,6 +207,7 @@ services:
   kafka:
     <<: *hardened
     image: apache/kafka:4.4.0
+    attach: false
     networks: [bus]
     ports: ["127.0.0.1:${PAYSAGA_KAFKA_PORT:-9092}:9092"]
     environment: &kafka-environment
@@ -249,6 +264,7 @@ services:
   registry:
     <<: *hardened
     image: apicurio/apicurio-registry:3.3.3
+    attach: false
     user: "1001:0"
     networks: [bus]
     ports: ["127.0.0.1:${PAYSAGA_REGISTRY_PORT:-8085}:8080"]
@@ -308,6 +324,9 @@ services:
       SAGA_RELAY_USERNAME: order_relay
       PAYSAGA_WEBHOOKS_ALLOW: *webhook-networks
       ORDER_REQUESTS_CHANGES: ${ORDER_REQUESTS_CHANGES:-true}
+      # As with ./paysaga demo: long enough to kill a service, look around, and still see the order paid.
+      ORDER_DEADLINES_UNCONFIRMED: ${ORDER_DEADLINES_UNCONFIRMED:-5m}
+      ORDER_DEADLINES_CARD_START: ${ORDER_DEADLINES_CARD_START:-5m}
       # Its port is the merchant API's one address.
       ORDER_GATEWAY_INVENTORY_URL: http://inventory:8080
       ORDER_GATEWAY_ACCOUNT_URL: http://account:8080
@@ -410,6 +429,7 @@ services:
       PAYSAGA_CONSOLE_PUBLICURL: "http://localhost:${PAYSAGA_CONSOLE_PORT:-8080}"
       PAYSAGA_CONSOLE_APIURL: "http://127.0.0.1:${PAYSAGA_ORDER_PORT:-8081}"
       PAYSAGA_CONSOLE_TRACEURL: "http://127.0.0.1:${PAYSAGA_JAEGER_PORT:-16686}/trace/{traceId}"
+      PAYSAGA_CONSOLE_COMPOSEDEMO: "true"
     volumes:
       - console-secrets:/run/secrets/paysaga:ro
       - console-key:/run/secrets/signing:ro
@@ -445,8 +465,7 @@ services:
       - console-key:/run/secrets/signing:ro
     healthcheck: *listens
     mem_limit: 256m
-    # The console, too: the addresses that the shop prints are then the last lines of the start.
-    depends_on:
+    depends_on: &all-services
       order: { condition: service_healthy }
       inventory: { condition: service_healthy }
       account: { condition: service_healthy }
@@ -454,21 +473,38 @@ services:
       console: { condition: service_healthy }
       sandbox: { condition: service_healthy }
 
-  # The command line. "docker compose up" neither builds nor starts it: the first "docker compose run" builds it.
+  # Prints one line per event, and the addresses. At the first start with the shop, it places two orders. It takes no part in any saga.
+  saga:
+    <<: *command-line
+    pull_policy: build
+    command:
+      - narrate
+      - --shop=http://127.0.0.1:${PAYSAGA_SHOP_PORT:-8088}
+      - --console=http://127.0.0.1:${PAYSAGA_CONSOLE_PORT:-8080}
+      - --api=http://127.0.0.1:${PAYSAGA_ORDER_PORT:-8081}
+    networks: [bus, merchant]
+    # The limit leaves room for a second command, such as "traffic".
+    environment: { PAYSAGA_IN_CONTAINER: "yes", PAYSAGA_HEAP_PERCENT: 25 }
+    mem_limit: 384m
+    volumes: ["cli-secrets:/state/secrets:ro"]
+    tmpfs: ["/tmp:exec,mode=1777"]
+    depends_on:
+      <<: *all-services
+      shop: { condition: service_healthy }
+
+  # The command line, for "docker compose run".
   paysaga:
-    <<: *hardened
+    <<: *command-line
     profiles: [commands]
-    image: paysaga/cli:0.8.0
-    build: { context: ., target: cli }
     pull_policy: never
     restart: "no"
+    # Only root is sure to be able to read ./examples: a clone may belong to its user alone.
+    user: "0:0"
+    cap_add: [DAC_OVERRIDE]
     networks: [bus, order-data, inventory-data, account-data, notification-data, console-data]
     environment: { PAYSAGA_IN_CONTAINER: "yes" }
-    working_dir: /opt/paysaga
     # /tmp is on disk, because reconcile sorts there.
-    volumes: ["cli-secrets:/state/secrets:ro", /tmp]
-    # The base image would get an unused volume there.
-    tmpfs: [/var/lib/postgresql/data]
+    volumes: ["cli-secrets:/state/secrets:ro", "./examples:/opt/paysaga/examples:ro,z", /tmp]
     # The output can contain a key or a one-time link.
     logging: { driver: none }
     mem_limit: 768m
@@ -477,6 +513,7 @@ services:
   jaeger:
     <<: *hardened
     image: jaegertracing/jaeger:2.10.0
+    attach: false
     command: ["--set=extensions.jaeger_storage.backends.some_storage.memory.max_traces=5000"]
     environment:
       GOMEMLIMIT: 400MiB
@@ -488,7 +525,8 @@ services:
 
   prometheus:
     <<: *hardened
-    image: prom/prometheus:v2.53.3
+    image: prom/prometheus:v3.13.5
+    attach: false
     profiles: [observability]
     networks: [bus]
     ports: ["127.0.0.1:${PAYSAGA_PROMETHEUS_PORT:-9090}:9090"]
@@ -509,7 +547,8 @@ services:
 
   grafana:
     <<: *hardened
-    image: grafana/grafana:11.6.0
+    image: grafana/grafana:12.4.15
+    attach: false
     profiles: [observability]
     networks: [bus]
     ports: ["127.0.0.1:${PAYSAGA_GRAFANA_PORT:-3000}:3000"]

@@ -135,8 +135,11 @@ services:
     networks: !override [bus, order-data, edge]
     environment:
       <<: *service-environment
+      SPRING_APPLICATION_JSON: !reset null
       SPRING_DATASOURCE_HIKARI_MAXIMUMPOOLSIZE: 10
       ORDER_REQUESTS_CHANGES: ${ORDER_REQUESTS_CHANGES:-false}
+      ORDER_DEADLINES_UNCONFIRMED: !reset null
+      ORDER_DEADLINES_CARD_START: !reset null
       ORDER_GATEWAY_PUBLICPORT: 8090
       SERVER_FORWARD_HEADERS_STRATEGY: native
       PAYSAGA_WEBHOOKS_ALLOW: ${PAYSAGA_WEBHOOKS_ALLOW:-}
@@ -148,6 +151,7 @@ services:
     ports: !reset []
     environment:
       <<: *service-environment
+      SPRING_APPLICATION_JSON: !reset null
       JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -Xmx104m
     mem_limit: 304m
 
@@ -157,6 +161,7 @@ services:
     ports: !reset []
     environment:
       <<: *service-environment
+      SPRING_APPLICATION_JSON: !reset null
       # An import holds its statement in memory.
       JAVA_TOOL_OPTIONS: -XX:InitialRAMPercentage=30 -Xmx224m
       ACCOUNT_STRIPE_API_BASE: ${ACCOUNT_STRIPE_API_BASE-https://api.stripe.com}
@@ -169,6 +174,7 @@ services:
     ports: !reset []
     environment:
       <<: *service-environment
+      SPRING_APPLICATION_JSON: !reset null
       PAYSAGA_WEBHOOKS_ALLOW: ${PAYSAGA_WEBHOOKS_ALLOW:-}
     mem_limit: 320m
 
@@ -179,10 +185,12 @@ services:
     networks: !override [bus, console-data, edge]
     environment:
       <<: *service-environment
+      SPRING_APPLICATION_JSON: !reset null
       SERVER_FORWARD_HEADERS_STRATEGY: native
       PAYSAGA_CONSOLE_PUBLICURL: ${PAYSAGA_PUBLIC_URL:?}
       PAYSAGA_CONSOLE_APIURL: ${PAYSAGA_PUBLIC_URL:?}
       PAYSAGA_CONSOLE_TRACEURL: !reset null
+      PAYSAGA_CONSOLE_COMPOSEDEMO: !reset null
       PAYSAGA_CONSOLE_DISK: /disk
     # Stays empty. It shows the free space of the disk that holds the other volumes.
     volumes: ["disk:/disk:ro"]
@@ -195,6 +203,9 @@ services:
     volumes: !reset []
 
   sandbox:
+    profiles: [demo]
+
+  saga:
     profiles: [demo]
 
   caddy:

@@ -1,4 +1,4 @@
-# Stand-in for maven:3-eclipse-temurin-25 - for tests only.
+# Stand-in for maven:VERSION-eclipse-temurin-25 - for tests only.
 # Maven's own distribution (from Maven Central) on the machine's JDK, with the
 # machine's CA store so that it reaches Maven Central as the machine does.
 FROM standin/base

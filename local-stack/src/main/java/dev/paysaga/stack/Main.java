@@ -2,6 +2,7 @@ package dev.paysaga.stack;
 
 import dev.paysaga.stack.backup.BackupCommand;
 import dev.paysaga.stack.backup.RestoreCommand;
+import dev.paysaga.stack.cli.NeedsJdkCommand;
 import dev.paysaga.stack.cli.PaysagaCommand;
 import dev.paysaga.stack.control.ConsoleCommand;
 import dev.paysaga.stack.control.DownCommand;
@@ -17,6 +18,7 @@ import dev.paysaga.stack.control.StatusCommand;
 import dev.paysaga.stack.control.TokenCommand;
 import dev.paysaga.stack.control.UpCommand;
 import dev.paysaga.stack.demo.DemoCommand;
+import dev.paysaga.stack.demo.NarrateCommand;
 import dev.paysaga.stack.demo.TrafficCommand;
 import dev.paysaga.stack.doctor.DoctorCommand;
 import dev.paysaga.stack.events.PublishCommand;
@@ -74,6 +76,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             LogsCommand.class,
             PublishCommand.class,
             TrafficCommand.class,
+            NarrateCommand.class,
             TailCommand.class,
             HooksCommand.class,
             NotifyCommand.class,
@@ -117,6 +120,10 @@ public final class Main {
     public static CommandLine commandLine() {
         var line = new CommandLine(new Main());
         ServiceLoader.load(PaysagaCommand.class).forEach(line::addSubcommand);
+        if (Ports.from(System.getenv()).inDemoContainer()) {
+            line.addSubcommand("chaos", new NeedsJdkCommand("chaos steps --against compose"));
+            line.addSubcommand("bench", new NeedsJdkCommand("bench"));
+        }
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof StackFailure && System.getenv("PAYSAGA_DEBUG") == null) {

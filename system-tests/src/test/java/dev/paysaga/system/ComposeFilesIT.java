@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paysaga.stack.processes.Await;
+import dev.paysaga.stack.processes.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -20,12 +23,15 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single containers of {@code docker-compose.yml}, from a clone whose files only their owner can read, as with umask 077. */
 @ExtendWith(DockerEngine.class)
@@ -68,11 +74,12 @@ final class ComposeFilesIT {
             }
         }
         compose("down", "--volumes");
+        Layout.delete(Path.of(docker.variable("PAYSAGA_STATE")));
     }
 
     @AfterEach
     void removeContainers() {
-        compose("down", "--volumes");
+        compose("down", "--volumes", "--remove-orphans");
     }
 
     @Test
@@ -98,17 +105,184 @@ final class ComposeFilesIT {
     }
 
     @Test
-    void a_database_accepts_new_passwords_after_the_old_ones_were_deleted() throws IOException {
+    void a_database_accepts_new_passwords_without_a_failed_login() throws IOException {
         succeeds("up", "--wait", "order-db");
-        Path secrets = Path.of(docker.variable("PAYSAGA_STATE"), "secrets");
         for (String role : List.of("order_app", "order_relay")) {
-            Files.delete(secrets.resolve(role + ".password"));
+            Files.writeString(secret(role + ".password"), UUID.randomUUID().toString());
         }
 
         succeeds("up", "--wait", "order-db");
 
-        assertThat(Await.holds(HEALTH_CHECKS, () -> logIn("app") && logIn("relay")))
+        assertThat(Await.holds(HEALTH_CHECKS, () -> healthCheck() && logIn("app") && logIn("relay")))
                 .isTrue();
+        assertThat(succeeds("logs", "order-db")).doesNotContain("FATAL");
+    }
+
+    private boolean healthCheck() {
+        return compose("exec", "-T", "order-db", "bash", "/run/secrets/paysaga/roles.sh")
+                        .code()
+                == 0;
+    }
+
+    @Test
+    void the_terminal_names_a_database_that_does_not_start() {
+        succeeds("up", "--wait", "order-db");
+        succeeds("exec", "-T", "order-db", "bash", "-c", "echo 'no setting' >> $PGDATA/postgresql.conf");
+        succeeds("stop", "order-db");
+        // Any container that depends on it, without a build.
+        Path client = write("client.yml", """
+                services:
+                  client: { image: "postgres:17", command: "true", depends_on: { order-db: { condition: service_healthy } } }
+                """);
+
+        CommandLine.Result up = compose("--file", client.toString(), "up", "client");
+
+        assertThat(up.code()).isNotZero();
+        assertThat(up.output()).containsPattern("dependency failed to start: .*order-db");
+        assertThat(succeeds("logs", "order-db")).contains("FATAL");
+    }
+
+    @Test
+    void all_secrets_come_back_from_the_volumes() throws IOException {
+        succeeds("run", "--rm", "prepare");
+        Map<Path, String> before = secrets();
+        Layout.delete(secret(""));
+
+        succeeds("run", "--rm", "prepare");
+
+        assertThat(before).containsKeys(secret("jwt-private.pem"), secret("provider-keys"), secret("webhook-keys"));
+        assertThat(secrets()).isEqualTo(before);
+    }
+
+    /** A semicolon ends a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # volume  | folder        | then used | kept in a copy
+            1 a;      | ' 1  a\\r;;' | 1 a;      |
+            1 a;      | 2 b;1 a;      | 2 b;1 a;  |
+            2 b;1 a;  | 2 b;          | 2 b;      | 2 b;1 a;
+            2 b;1 a;  | 1 a;          | 2 b;1 a;  |
+            1 a;      | ''            | 1 a;      |
+            """)
+    void a_key_file_can_be_rotated_and_no_key_is_lost(String volume, String folder, String used, @Nullable String copy)
+            throws IOException {
+        startWithKeys(volume);
+
+        startWithKeys(folder);
+
+        assertThat(Files.readString(secret("webhook-keys"))).isEqualToIgnoringWhitespace(lines(used));
+        assertThat(keysInVolume()).isEqualToIgnoringWhitespace(lines(used));
+        assertThat(replacedKeys()).isEqualTo(copy == null ? List.of() : List.of(lines(copy)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1 a;, 1 b;", "2 b;1 a;, 2 c;1 a;"})
+    void other_keys_stop_the_start_and_change_nothing(String volume, String folder) throws IOException {
+        startWithKeys(volume);
+        Files.writeString(secret("webhook-keys"), lines(folder));
+        Map<Path, String> before = secrets();
+
+        CommandLine.Result result = compose("run", "--rm", "prepare");
+
+        assertThat(result.code()).isOne();
+        assertThat(result.output()).contains("(webhook-keys)", "rename the folder .paysaga", "down --volumes");
+        assertThat(secrets()).isEqualTo(before);
+        assertThat(keysInVolume()).isEqualTo(lines(volume));
+    }
+
+    @Test
+    void a_key_is_replaced_once_its_volume_is_removed() throws IOException {
+        startWithKeys("1 a;");
+        Map<Path, String> before = secrets();
+        succeeds("down");
+        Files.delete(secret("jwt-private.pem"));
+        String project = docker.variable("COMPOSE_PROJECT_NAME");
+        docker.program("docker", "volume", "rm", project + "_notification-secrets", project + "_console-key");
+
+        startWithKeys("1 b;");
+
+        assertThat(keysInVolume()).isEqualTo(lines("1 b;"));
+        assertThat(secret("jwt-public.pem")).content().isNotEqualTo(before.get(secret("jwt-public.pem")));
+        assertThat(secret("provider-keys")).hasContent(before.get(secret("provider-keys")));
+    }
+
+    @Test
+    void a_restore_brings_its_own_keys_and_keeps_a_copy_of_the_others() throws IOException {
+        startWithKeys("1 a;");
+        Files.writeString(secret("webhook-keys"), lines("1 b;"));
+        docker.with("PAYSAGA_DOMAIN", "pay.localhost")
+                .with("PAYSAGA_PUBLIC_URL", "https://pay.localhost")
+                .with("PAYSAGA_OWNER", "0:0");
+        String[] prepare = {"--file", clone.resolve(SERVER).toString(), "run", "--rm", "prepare"};
+        try {
+            assertThat(compose(prepare).output()).contains("(webhook-keys)", "./paysaga down --volumes");
+            Files.createFile(secret("").resolveSibling("restoring"));
+
+            succeeds(prepare);
+
+            assertThat(keysInVolume()).isEqualTo(lines("1 b;"));
+            assertThat(replacedKeys()).containsExactly(lines("1 a;"));
+        } finally {
+            compose("--file", clone.resolve(SERVER).toString(), "down", "--volumes");
+        }
+    }
+
+    private void startWithKeys(String keys) {
+        Layout.write(secret("webhook-keys"), lines(keys));
+        succeeds("run", "--rm", "prepare");
+    }
+
+    private static String lines(String keys) {
+        return keys.replace(";", "\n").replace("\\r", "\r");
+    }
+
+    private String keysInVolume() {
+        return succeeds(
+                "--progress",
+                "quiet",
+                "run",
+                "--rm",
+                "--entrypoint",
+                "cat",
+                "prepare",
+                "/give/notification/webhook-keys");
+    }
+
+    private List<String> replacedKeys() throws IOException {
+        return secrets().entrySet().stream()
+                .filter(file -> file.getKey().toString().contains(".replaced-"))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private Path secret(String name) {
+        return Path.of(docker.variable("PAYSAGA_STATE"), "secrets", name);
+    }
+
+    private Map<Path, String> secrets() throws IOException {
+        var secrets = new HashMap<Path, String>();
+        try (Stream<Path> files = Files.list(secret(""))) {
+            for (Path file : files.toList()) {
+                secrets.put(file, Files.readString(file));
+            }
+        }
+        return secrets;
+    }
+
+    private Path write(String name, String content) {
+        Layout.write(clone.resolve(name), content);
+        return clone.resolve(name);
+    }
+
+    @Test
+    void the_command_line_reads_the_examples_of_the_clone() throws IOException {
+        assertThat(docker.compose("build", "paysaga").code()).isZero();
+        Path example = write("examples/mine.xml", Files.readString(Repository.ROOT.resolve("examples/statement.xml")));
+        Files.setPosixFilePermissions(example, PosixFilePermissions.fromString("rw-------"));
+        Files.setPosixFilePermissions(clone.resolve("examples"), PosixFilePermissions.fromString("rwx------"));
+
+        assertThat(succeeds("run", "--rm", "paysaga", "statements", "read", "examples/mine.xml"))
+                .contains("EUR");
     }
 
     @Test
@@ -151,7 +325,11 @@ final class ComposeFilesIT {
         String settings = succeeds("--file", clone.resolve(SERVER).toString(), "config", "--format", "json");
 
         JsonNode services = new ObjectMapper().readTree(settings).path("services");
-        assertThat(services.fieldNames()).toIterable().contains("backup").doesNotContain("shop", "sandbox", "cli");
+        assertThat(services.fieldNames())
+                .toIterable()
+                .contains("backup")
+                .doesNotContain("shop", "sandbox", "saga", "cli");
+        assertThat(services.toString()).doesNotContain("SPRING_APPLICATION_JSON", "ORDER_DEADLINES", "COMPOSEDEMO");
         assertThat(services.findValues("ports")).containsExactly(services.at("/caddy/ports"));
         assertThat(services.at("/caddy/ports").findValuesAsText("published")).containsExactly("80", "443");
         assertThat(services.findValuesAsText("pull_policy")).containsOnly("never");

@@ -8,6 +8,8 @@ import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.stack.chaos.Chaos;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.client.Services;
+import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.stack.processes.Ports;
 import dev.paysaga.stack.processes.compose.ComposeSystem;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -51,19 +53,18 @@ final class ComposeIT {
 
     private static final int CLIENTS_PER_SECOND = 3;
 
-    private static final CommandLine PAYSAGA = new CommandLine("compose")
-            .with("COMPOSE_PROJECT_NAME", "paysaga-test")
-            // Orders must not time out while a killed container restarts.
-            .with("PAYSAGA_SERVICE_OPTS", "-XX:TieredStopAtLevel=1 -Dorder.deadlines.unconfirmed=3m");
+    private static final CommandLine PAYSAGA = new CommandLine("compose").with("COMPOSE_PROJECT_NAME", "paysaga-test");
 
     private static boolean started;
+    private static ComposeTerminal terminal;
+    private static List<String> linesOfStart;
 
     @BeforeAll
-    static void up() {
+    static void up() throws IOException {
         started = true;
         PAYSAGA.compose("down", "--volumes");
-        CommandLine.Result up = PAYSAGA.compose("up", "--wait", "--build", "--quiet-pull");
-        assertThat(up.code()).as(up.output()).isZero();
+        terminal = new ComposeTerminal(PAYSAGA, Path.of("target", "compose-terminal.log"));
+        linesOfStart = terminal.awaitStart();
     }
 
     @AfterAll
@@ -74,6 +75,89 @@ final class ComposeIT {
                     PAYSAGA.compose("logs", "--no-color").output());
             PAYSAGA.compose("down", "--volumes");
         }
+    }
+
+    @Test
+    @Tag("flows")
+    @Order(1)
+    void a_first_start_is_quiet_and_its_databases_log_no_failed_login() {
+        assertThat(linesOfStart.stream().takeWhile(line -> !line.contains("http://127.0.0.1")))
+                .hasSizeLessThanOrEqualTo(60);
+        assertThat(linesOfStart).noneMatch(line -> line.matches(".*\\b(WARN|ERROR|FATAL).*|.*(o\\.a|apache)\\.k.*"));
+        for (String service : Databases.ALL) {
+            assertThat(PAYSAGA.compose("logs", service + "-db").output())
+                    .contains("ready to accept connections")
+                    .doesNotContain("FATAL", "WARNING");
+        }
+    }
+
+    @Test
+    @Tag("flows")
+    void a_first_start_shows_a_paid_and_a_compensated_order_and_ends_with_the_addresses() {
+        assertThat(eventsOf("DEMO-1"))
+                .containsSubsequence("OrderPlaced", "StockReserved", "PaymentAuthorized", "OrderConfirmed", "OrderPaid")
+                .contains("StockCommitted", "PaymentCaptured");
+        assertThat(eventsOf("DEMO-2"))
+                .containsSubsequence("OrderPlaced", "PaymentDeclined", "OrderCanceled", "StockReleased", "OrderClosed");
+        Ports ports = PAYSAGA.containers().ports();
+        assertThat(String.join("\n", linesOfStart))
+                .containsSubsequence(
+                        "OrderClosed",
+                        ports.url("shop") + "/console",
+                        ports.url("order") + "/docs",
+                        "docker compose kill account",
+                        "docker compose start account");
+    }
+
+    private static List<String> eventsOf(String order) {
+        Pattern event = Pattern.compile("\\| " + order + " +\\+\\d+ m?s +\\S+ +(\\w+)");
+        return linesOfStart.stream()
+                .flatMap(line -> event.matcher(line).results())
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    @Tag("containers")
+    @Order(2)
+    void the_printed_commands_show_an_outage_and_prove_that_nothing_was_lost() {
+        List<String> commands = linesOfStart.stream()
+                .filter(line -> line.matches("saga-1 +\\| +docker compose .*"))
+                .map(line -> line.substring(line.indexOf("docker compose")))
+                .toList();
+        assertThat(commands).hasSize(4);
+        assertThat(Repository.ROOT.resolve("ops-console/src/main/jte/system.jte"))
+                .content()
+                .contains(commands);
+
+        shell(commands.get(0));
+        terminal.await("| T-3 ", ShopVisitor.TIME_LIMIT);
+        shell(commands.get(1));
+        terminal.await(" orders are waiting for account", ShopVisitor.TIME_LIMIT);
+        CommandLine.Result doctor = PAYSAGA.compose("run", "--rm", "paysaga", "doctor");
+        shell(commands.get(2));
+        terminal.await("The waiting orders have completed.", ShopVisitor.TIME_LIMIT);
+
+        assertThat(shell(commands.get(3))).contains("the books balance: no difference");
+        terminal.await("Orders placed: ", ShopVisitor.TIME_LIMIT);
+        assertThat(terminal.text()).containsPattern("Orders placed: (\\d+)\\. Paid: \\1\\. Canceled: 0\\.");
+        assertThat(doctor.output()).contains("See docker compose logs account").doesNotContain("./paysaga");
+    }
+
+    @Test
+    @Tag("containers")
+    @Order(3)
+    void in_the_container_doctor_finds_no_failure_and_chaos_says_what_it_needs() {
+        assertThat(shell("docker compose run --rm paysaga doctor")).containsPattern("ok +keys ");
+        assertThat(PAYSAGA.compose("run", "--rm", "paysaga", "chaos", "steps", "--seed", "1")
+                        .output())
+                .contains("JDK", "./paysaga chaos steps --against compose");
+    }
+
+    private static String shell(String command) {
+        CommandLine.Result result = PAYSAGA.program("bash", "-ec", command);
+        assertThat(result.code()).as(result.output()).isZero();
+        return result.output();
     }
 
     @Test
@@ -117,18 +201,13 @@ final class ComposeIT {
     @Test
     @Tag("containers")
     void the_commands_of_the_readme_need_only_docker() throws IOException {
-        // As in a new clone, the first command has to build it.
-        PAYSAGA.program("docker", "image", "rm", "paysaga/cli:" + Repository.version());
         String commands = Pattern.compile("(?m)^ {4}(docker compose (?:run|kill|start) .+?)(?: {2}|$)")
                 .matcher(Files.readString(Repository.ROOT.resolve("README.md")))
                 .results()
                 .map(match -> match.group(1))
                 .collect(Collectors.joining("\n"));
 
-        CommandLine.Result result = PAYSAGA.program("bash", "-ec", commands);
-
-        assertThat(result.code()).as(result.output()).isZero();
-        assertThat(result.output())
+        assertThat(shell(commands))
                 .contains(
                         "1 of 1 orders accepted: 1 PAID.",
                         "\"type\":\"OrderPaid\"",

@@ -36,7 +36,7 @@ public record Release(String version, String commit) {
         if (System.getProperty(PREBUILT) != null) {
             return prebuilt();
         }
-        Path checkout = extract();
+        Path checkout = sources();
         // The script builds only once, because the extracted files have the time of the commit.
         run(checkout.resolve("paysaga").toString(), "--help");
         return checkout;
@@ -47,7 +47,7 @@ public record Release(String version, String commit) {
         if (System.getProperty(PREBUILT) != null) {
             return prebuilt();
         }
-        Path checkout = extract();
+        Path checkout = sources();
         run(
                 "mvn",
                 "--batch-mode",
@@ -69,7 +69,8 @@ public record Release(String version, String commit) {
         return Repository.ROOT.resolve(System.getProperty(PREBUILT)).resolve(version);
     }
 
-    private Path extract() throws IOException {
+    /** The release's sources, not built. */
+    Path sources() throws IOException {
         Path checkout =
                 Files.createDirectories(Path.of("target/releases", version)).toAbsolutePath();
         String archive = checkout + ".tar";

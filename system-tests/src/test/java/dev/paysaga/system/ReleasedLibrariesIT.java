@@ -103,7 +103,6 @@ class ReleasedLibrariesIT {
                     .with("COMPOSE_PROJECT_NAME", "paysaga-guide")
                     .with("PAYSAGA_PROJECT", "paysaga-guide");
             paysaga.compose("down", "--volumes");
-            paysaga.program("docker", "image", "rm", "paysaga/cli:" + Repository.version());
             try (var guide = guide(paysaga)) {
                 guide.follow("In containers");
                 guide.assertRefundedOnce(paysaga.containers());

@@ -33,6 +33,7 @@ final class Timeline implements AutoCloseable {
             "currency",
             "notifyUrl",
             "outTradeNo",
+            "reference",
             "providerAccountId",
             "providerRef",
             "payerBalance");
@@ -128,7 +129,7 @@ final class Timeline implements AutoCloseable {
         var text = new StringJoiner(", ");
         json.properties().forEach(field -> {
             JsonNode value = field.getValue();
-            if (NOT_SHOWN.contains(field.getKey()) || value.isNull() || "".equals(value.textValue())) {
+            if (NOT_SHOWN.contains(field.getKey()) || isEmpty(value) || "~auto".equals(value.textValue())) {
                 return;
             }
             if (field.getKey().endsWith("mount")) {
@@ -142,11 +143,15 @@ final class Timeline implements AutoCloseable {
                 text.add("by " + value.get("method").asText());
             } else if (value.isArray()) {
                 text.add(lines(value));
-            } else {
+            } else if (value.isValueNode()) {
                 text.add(field.getKey() + " " + value.asText());
             }
         });
         return text.toString();
+    }
+
+    private static boolean isEmpty(JsonNode value) {
+        return value.isNull() || "".equals(value.textValue()) || (value.isContainerNode() && value.isEmpty());
     }
 
     private static String lines(JsonNode lines) {

@@ -4,10 +4,12 @@ import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.Topics;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
+import dev.paysaga.wire.RegistryUnavailable;
 import dev.paysaga.wire.UndecodableEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.function.Consumer;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -115,13 +118,28 @@ public final class Tail implements AutoCloseable {
         }
     }
 
-    /** Passes each record to the reader, until {@code goOn} is false. Waits while the broker is not available. */
+    /**
+     * Passes each record to the reader, until {@code goOn} is false. Waits while the broker is not available.
+     *
+     * @throws RegistryUnavailable if a record cannot be decoded now; the next call continues with it
+     */
     public void follow(Consumer<Seen> reader, BooleanSupplier goOn) {
         while (goOn.getAsBoolean()) {
-            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                reader.accept(seen(record));
-            }
+            decode(consumer.poll(POLL)).forEach(reader);
         }
+    }
+
+    private List<Seen> decode(ConsumerRecords<byte[], byte[]> records) {
+        var decoded = new ArrayList<Seen>();
+        try {
+            records.forEach(record -> decoded.add(seen(record)));
+        } catch (RegistryUnavailable e) {
+            records.partitions()
+                    .forEach(partition -> consumer.seek(
+                            partition, records.records(partition).getFirst().offset()));
+            throw e;
+        }
+        return decoded;
     }
 
     /** Passes each record to the reader, at least up to the current end of the topics. */
