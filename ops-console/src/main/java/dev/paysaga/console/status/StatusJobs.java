@@ -49,6 +49,9 @@ final class StatusJobs implements AutoCloseable {
     private final Outages outages = new Outages();
     private final AdminClients admins;
 
+    private final Instant startEnds = Instant.now().plus(Duration.ofMinutes(1));
+
+    private volatile List<String> logged = List.of();
     private volatile @Nullable Status latest;
     private volatile long goodUntilNanos = System.nanoTime();
 
@@ -111,7 +114,10 @@ final class StatusJobs implements AutoCloseable {
         } else if (!restarting.isEmpty()) {
             goodUntilNanos = System.nanoTime();
         }
-        if (!problems.equals(latest instanceof Status before ? before.problems() : List.of())) {
+        // The console can be ready before the services.
+        boolean starting = !failing.isEmpty() && status.at().isBefore(startEnds);
+        if (!starting && !problems.equals(logged)) {
+            logged = problems;
             log.info("Status: {}", problems.isEmpty() ? "All is well." : String.join(" ", problems));
         }
         latest = status;
