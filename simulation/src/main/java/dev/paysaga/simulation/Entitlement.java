@@ -22,12 +22,7 @@ final class Entitlement {
      *
      * @param paying whether the provider has paid it or is paying it
      */
-    record Entry(String number, List<Meant> parts, boolean paying, boolean failed) {
-
-        long amount() {
-            return Meant.sum(parts);
-        }
-    }
+    record Entry(String number, List<Meant> parts, boolean paying, boolean failed) {}
 
     private final ProviderBooks books;
     private final Pocket pocket;

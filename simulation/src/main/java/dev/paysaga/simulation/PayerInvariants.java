@@ -105,7 +105,9 @@ final class PayerInvariants {
             for (Returns.Sender sender : lacks > 0 ? List.of(Returns.Sender.values()) : List.<Returns.Sender>of()) {
                 boolean mustAcknowledge = pocket(saga).paidElsewhere() > 0
                         && (sender == Returns.Sender.SHOP || sender == Returns.Sender.OPERATOR);
+                // The guide's shop is refused until staff have completed its records.
                 if (!mustAcknowledge
+                        && sender != Returns.Sender.GUIDE
                         && sender.request(List.of(Meant.whole(item, lacks)), order)
                                 instanceof Outcome.Refused refused) {
                     return refused.detail();

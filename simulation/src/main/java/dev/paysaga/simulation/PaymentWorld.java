@@ -111,11 +111,16 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         UNEQUAL_RETURNS,
         /** The two items are the whole order. */
         ALL_RETURNED,
-        /** This option and the next three are the {@link Returns.Sender}s. With CLAIM, STATING applies to the console. */
+        /** This option and the next five are the {@link Returns.Sender}s. With CLAIM, STATING applies to the console. */
         RELEASED_SHOP,
         COPYING_SHOP,
         OPERATOR,
         STATING,
+        CONSOLE,
+        /** Two programs can refund one return twice, so this one is the only program of its world. */
+        GUIDE_SHOP,
+        /** With PROMPT: the dashboard also makes an item's first refund, and any number of retries. */
+        DASHBOARD_RETURNS,
         /** A retry can be for a part of an item, or for both items. */
         ODD_RETRIES,
         /** Refunds succeed at once, and can fail later. That takes fewer states than FAILING_REFUNDS. */

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param paidElsewhere what staff have paid the payer in another way
  * @param waived what staff have decided no longer to owe
  * @param settled both, by the item that they were meant for
- * @param vouchers the items of which staff have waived something
  * @param accepted the last debt of the payer that staff have accepted
  * @param declined the requests that grant nothing, because they exceeded the payment or their own condition
  * @param wrong the first refund, refusal or decision that was wrong by the books at that moment; null if there was none
@@ -21,38 +20,35 @@ record Pocket(
         long paidElsewhere,
         long waived,
         Map<String, Long> settled,
-        Set<String> vouchers,
         long accepted,
         Set<String> declined,
         @Nullable String wrong) {
 
-    static final Pocket EMPTY = new Pocket(0, 0, Map.of(), Set.of(), 0, Set.of(), null);
+    static final Pocket EMPTY = new Pocket(0, 0, Map.of(), 0, Set.of(), null);
 
     /** @param verdict null if the step was right */
     Pocket judged(@Nullable String verdict) {
         return wrong != null || verdict == null
                 ? this
-                : new Pocket(paidElsewhere, waived, settled, vouchers, accepted, declined, verdict);
+                : new Pocket(paidElsewhere, waived, settled, accepted, declined, verdict);
     }
 
     Pocket declining(String refundNo) {
         var all = new HashSet<>(declined);
         all.add(refundNo);
-        return new Pocket(paidElsewhere, waived, settled, vouchers, accepted, Set.copyOf(all), wrong);
+        return new Pocket(paidElsewhere, waived, settled, accepted, Set.copyOf(all), wrong);
     }
 
     Pocket paid(long amount, Map<String, Long> byItem) {
-        return new Pocket(paidElsewhere + amount, waived, plus(byItem), vouchers, accepted, declined, wrong);
+        return new Pocket(paidElsewhere + amount, waived, plus(byItem), accepted, declined, wrong);
     }
 
     Pocket waiving(long amount, Map<String, Long> byItem) {
-        var items = new HashSet<>(vouchers);
-        items.addAll(byItem.keySet());
-        return new Pocket(paidElsewhere, waived + amount, plus(byItem), Set.copyOf(items), 0, declined, wrong);
+        return new Pocket(paidElsewhere, waived + amount, plus(byItem), 0, declined, wrong);
     }
 
     Pocket accepting(long owedToPayer) {
-        return new Pocket(paidElsewhere, waived, settled, vouchers, owedToPayer, declined, wrong);
+        return new Pocket(paidElsewhere, waived, settled, owedToPayer, declined, wrong);
     }
 
     private Map<String, Long> plus(Map<String, Long> byItem) {

@@ -233,12 +233,26 @@ final class ProviderMove {
     }
 
     /** Staff retry a failed refund, without checking what others have done about it. */
-    boolean retryInDashboard(List<Meant> parts, RefundStatus status, int mostRefunds) {
+    boolean retryInDashboard(List<Meant> parts, RefundStatus status, int mostRefunds, boolean again) {
         var due = new Entitlement(money.payment(), books, pocket);
-        return madeInDashboard() == 0
+        return (again || madeInDashboard() == 0)
                 && due.entries().size() < mostRefunds
                 && parts.stream().allMatch(part -> due.hasFailed(part.item()))
                 && changeBooks(now -> now.refundInDashboard(parts, status));
+    }
+
+    /** Staff make an item's first refund. Its callback comes at once, because two refunds are a known limit until one has failed. */
+    boolean returnInDashboard(Meant item, RefundStatus status, int mostRefunds) {
+        var due = new Entitlement(money.payment(), books, pocket);
+        if (sending != null
+                || !card().has(Card.Fact.CONFIRMED)
+                || due.entries().size() >= mostRefunds
+                || due.items().contains(item.item())
+                || !changeBooks(now -> now.refundInDashboard(List.of(item), status))) {
+            return false;
+        }
+        commit(worker.snapshot(books.snapshot(price()), money.payment(), bank.accounts()));
+        return true;
     }
 
     private long madeInDashboard() {

@@ -168,12 +168,20 @@ final class ProviderRole {
 
     private void dashboard(String name, RefundStatus status) {
         if (Returns.of(world) instanceof Returns returns) {
+            boolean always = world.has(Option.DASHBOARD_RETURNS);
+            for (Meant item : always ? List.of(returns.first(), returns.second()) : List.<Meant>of()) {
+                add(
+                        name + " the return " + item.item(),
+                        OUTSIDE,
+                        0,
+                        move -> move.returnInDashboard(item, status, world.refunds()));
+            }
             for (List<Meant> parts : returns.wishes(world)) {
                 add(
                         Meant.number(name, parts),
                         OUTSIDE,
                         0,
-                        move -> move.retryInDashboard(parts, status, world.refunds()));
+                        move -> move.retryInDashboard(parts, status, world.refunds(), always));
             }
         } else if (world.has(Option.CLAIM)) {
             add(name + " 1", OUTSIDE, 0, move -> move.refundClaimInDashboard(status, world.attempts()));

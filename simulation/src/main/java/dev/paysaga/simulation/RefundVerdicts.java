@@ -3,11 +3,8 @@ package dev.paysaga.simulation;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
-import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.RefundKind;
 import dev.paysaga.simulation.AccountRole.Money;
-import dev.paysaga.simulation.Entitlement.Entry;
-import dev.paysaga.simulation.Returns.Sender;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges each refund that Paysaga sends or refuses, and each debt that staff settle, by the payer's {@link Entitlement} at that moment.
- * Every step gets a verdict. The exceptions are those that docs/integrate/failed-refunds.md lists as limits, and each needs an open question.
+ * Every step gets a verdict, without exception.
  */
 final class RefundVerdicts {
 
@@ -24,46 +21,18 @@ final class RefundVerdicts {
     private final ProviderBooks books;
     private final Pocket pocket;
     private final Entitlement due;
-    private final boolean asking;
 
     RefundVerdicts(Money money, ProviderBooks books, Pocket pocket) {
         this.card = money.payment().requireCard();
         this.books = books;
         this.pocket = pocket;
         this.due = new Entitlement(money.payment(), books, pocket);
-        this.asking = money.firstOpen(Kind.REFUND_UNCLEAR).isPresent();
     }
 
     Pocket sent(CardCall call) {
         boolean twice = parts(call).stream().anyMatch(part -> part.amount() > due.lacks(part.item()));
         return pocket.judged(excess("Paysaga sends", call.amount()))
-                .judged(twice && !(asking && cannotBeRecognized(call)) ? call.number() + " pays a return twice" : null);
-    }
-
-    /** An unstated duplicate that looks like another return. */
-    private boolean cannotBeRecognized(CardCall call) {
-        Sender sender = Sender.of(call.number());
-        boolean inPartsOrCombined = due.entries().stream()
-                .map(Entry::parts)
-                .anyMatch(parts -> parts.size() > 1
-                        || parts.getFirst().amount() < parts.getFirst().price());
-        boolean equalDebtIsOpen = due.entries().stream()
-                .anyMatch(entry -> entry.failed()
-                        && entry.amount() == call.amount()
-                        && due.lacks(entry.parts().getFirst().item()) >= call.amount());
-        String item = parts(call).getFirst().item();
-        boolean copied = !pocket.vouchers().contains(item)
-                && due.entries().stream()
-                        .filter(entry -> entry.number().equals(call.number())
-                                || entry.paying() && Meant.isFor(item, entry.number()) && wasSentFirst(entry, call))
-                        .anyMatch(entry ->
-                                Sender.of(entry.number()) instanceof Sender any && any.copiesAlreadyReturned());
-        return sender != null && sender != Sender.STATING && (inPartsOrCombined || equalDebtIsOpen || copied);
-    }
-
-    /** Whether it was requested after the call, and has overtaken it. */
-    private boolean wasSentFirst(Entry entry, CardCall call) {
-        return later(call).stream().anyMatch(other -> other.number().equals(entry.number()));
+                .judged(twice ? call.number() + " pays a return twice" : null);
     }
 
     private List<CardCall> later(CardCall call) {
@@ -100,19 +69,7 @@ final class RefundVerdicts {
         }
         boolean twice = parts(call).stream()
                 .anyMatch(part -> part.amount() + meantFor(part.item(), inFlight) > due.lacks(part.item()));
-        boolean waitsForStaff = asking && (Sender.of(call.number()) == Sender.STATING || looksLikeStaleRetry(call));
-        return pocket.judged(twice || waitsForStaff ? null : call.number() + " is due, and is refused");
-    }
-
-    /** Whether it has the amount of a failed refund, and someone else than the shop's program has paid or waived something. */
-    private boolean looksLikeStaleRetry(CardCall call) {
-        boolean equalFailure = due.entries().stream()
-                .anyMatch(entry -> entry.failed()
-                        && (entry.amount() == call.amount()
-                                || entry.parts().stream().anyMatch(part -> part.amount() == call.amount())));
-        boolean staffHaveActed = !pocket.settled().isEmpty()
-                || due.entries().stream().anyMatch(entry -> !entry.failed() && !Sender.isReleasedShop(entry.number()));
-        return equalFailure && staffHaveActed;
+        return pocket.judged(twice ? null : call.number() + " is due, and is refused");
     }
 
     /**

@@ -37,8 +37,12 @@ record Returns(Meant first, Meant second, long taken) {
         COPYING(Option.COPYING_SHOP),
         /** An operator who does not say what a refund replaces. */
         OPERATOR(Option.OPERATOR),
-        /** The console, or a program that says what it replaces. */
-        STATING(Option.STATING);
+        /** A program that knows of every failure, and says what it replaces. */
+        STATING(Option.STATING),
+        /** An operator who says what a refund replaces. */
+        CONSOLE(Option.CONSOLE),
+        /** The {@link GuideShop}. */
+        GUIDE(Option.GUIDE_SHOP);
 
         private final Option option;
 
@@ -58,10 +62,6 @@ record Returns(Meant first, Meant second, long taken) {
             return of(refundNo) == SHOP || of(refundNo) == COPYING || refundNo.startsWith("refund-");
         }
 
-        boolean copiesAlreadyReturned() {
-            return this == COPYING || this == OPERATOR;
-        }
-
         private String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -72,11 +72,17 @@ record Returns(Meant first, Meant second, long taken) {
                     Meant.sum(parts),
                     null,
                     List.of(),
-                    this == STATING ? replaces(parts, order) : null);
+                    switch (this) {
+                        case SHOP, COPYING, OPERATOR -> null;
+                        case STATING, CONSOLE -> replaces(parts, order);
+                        case GUIDE -> new GuideShop(order, parts.getFirst()).replaces();
+                    });
             return switch (this) {
                 case SHOP, STATING -> RefundReactions.request(terms, order);
                 case COPYING -> RefundReactions.request(terms, order.balance().returning(), order);
-                case OPERATOR -> RefundReactions.requestByOperator(terms, null, order);
+                case OPERATOR, CONSOLE -> RefundReactions.requestByOperator(terms, null, order);
+                case GUIDE ->
+                    RefundReactions.request(terms, new GuideShop(order, parts.getFirst()).alreadyReturned(), order);
             };
         }
     }
@@ -133,6 +139,9 @@ record Returns(Meant first, Meant second, long taken) {
         boolean equalItemIsFirst = first.price() == second.price()
                 && parts.equals(List.of(second))
                 && order.refunds().isEmpty();
+        if (sender == Sender.GUIDE) {
+            return !equalItemIsFirst && !odd && new GuideShop(order, parts.getFirst()).mayRefund();
+        }
         return !equalItemIsFirst
                 && (!odd || failed(parts.getFirst().item(), order).isPresent())
                 && parts.stream().allMatch(part -> {

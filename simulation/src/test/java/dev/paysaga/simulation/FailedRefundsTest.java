@@ -2,11 +2,14 @@ package dev.paysaga.simulation;
 
 import static dev.paysaga.simulation.PaymentWorld.Option.ALL_RETURNED;
 import static dev.paysaga.simulation.PaymentWorld.Option.CLAIM;
+import static dev.paysaga.simulation.PaymentWorld.Option.CONSOLE;
 import static dev.paysaga.simulation.PaymentWorld.Option.COPYING_SHOP;
 import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_REFUND;
+import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_RETURNS;
 import static dev.paysaga.simulation.PaymentWorld.Option.DISPUTE;
 import static dev.paysaga.simulation.PaymentWorld.Option.EQUAL_RETURNS;
 import static dev.paysaga.simulation.PaymentWorld.Option.FAILING_REFUNDS;
+import static dev.paysaga.simulation.PaymentWorld.Option.GUIDE_SHOP;
 import static dev.paysaga.simulation.PaymentWorld.Option.IN_TIME;
 import static dev.paysaga.simulation.PaymentWorld.Option.LATE_FAILURES;
 import static dev.paysaga.simulation.PaymentWorld.Option.ODD_RETRIES;
@@ -37,11 +40,12 @@ class FailedRefundsTest {
 
     static final PaymentWorld SECOND_ITEM = PAID.refunds(2).and(UNEQUAL_RETURNS, RELEASED_SHOP);
     static final PaymentWorld SHOP_AND_CONSOLE = PAID.refunds(3).and(PROMPT, UNEQUAL_RETURNS, RELEASED_SHOP, STATING);
-    static final PaymentWorld SHOP_AND_OPERATOR = PAID.refunds(3).and(PROMPT, UNEQUAL_RETURNS, RELEASED_SHOP, OPERATOR);
+    static final PaymentWorld GUIDE_AND_CONSOLE = PAID.refunds(2).and(PROMPT, UNEQUAL_RETURNS, GUIDE_SHOP, CONSOLE);
 
     static Stream<PaymentWorld> worlds() {
         return Stream.of(
                 SECOND_ITEM,
+                GUIDE_AND_CONSOLE,
                 PAID.refunds(2).and(PROMPT, EQUAL_RETURNS, RELEASED_SHOP, OPERATOR, STATING),
                 PAID.refunds(2).and(PROMPT, ALL_RETURNED, RELEASED_SHOP, STATING, ODD_RETRIES),
                 PaymentWorld.ofOneCardOrder()
@@ -62,7 +66,10 @@ class FailedRefundsTest {
         PaymentWorld three = PAID.refunds(3).and(PROMPT);
         return Stream.of(
                 SHOP_AND_CONSOLE,
-                SHOP_AND_OPERATOR,
+                three.and(UNEQUAL_RETURNS, RELEASED_SHOP, OPERATOR),
+                three.and(EQUAL_RETURNS, GUIDE_SHOP, CONSOLE),
+                three.and(UNEQUAL_RETURNS, GUIDE_SHOP, DASHBOARD_REFUND, DASHBOARD_RETURNS),
+                three.and(EQUAL_RETURNS, STATING, DASHBOARD_REFUND, DASHBOARD_RETURNS),
                 three.and(EQUAL_RETURNS, RELEASED_SHOP, DASHBOARD_REFUND),
                 three.and(EQUAL_RETURNS, COPYING_SHOP, OPERATOR),
                 three.and(ALL_RETURNED, RELEASED_SHOP, ODD_RETRIES),
@@ -81,17 +88,11 @@ class FailedRefundsTest {
     }
 
     static Stream<PaymentWorld> largeWorlds() {
-        PaymentWorld everyone = PAID.refunds(5)
-                .and(
-                        RELEASED_SHOP,
-                        COPYING_SHOP,
-                        OPERATOR,
-                        STATING,
-                        DASHBOARD_REFUND,
-                        PENDING_IN_DASHBOARD,
-                        FAILING_REFUNDS);
-        return Stream.of(UNEQUAL_RETURNS, EQUAL_RETURNS, ALL_RETURNED)
-                .map(everyone::and)
+        PaymentWorld staff =
+                PAID.refunds(5).and(OPERATOR, CONSOLE, DASHBOARD_REFUND, PENDING_IN_DASHBOARD, FAILING_REFUNDS);
+        return Stream.of(staff.and(RELEASED_SHOP, COPYING_SHOP, STATING), staff.and(GUIDE_SHOP))
+                .flatMap(world ->
+                        Stream.of(UNEQUAL_RETURNS, EQUAL_RETURNS, ALL_RETURNED).map(world::and))
                 .flatMap(world -> Stream.of(
                         world.and(PROMPT, ODD_RETRIES),
                         world.providerFaults(2).and(PROMPT),

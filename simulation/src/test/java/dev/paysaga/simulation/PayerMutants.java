@@ -6,9 +6,9 @@ import static dev.paysaga.simulation.CardMutations.refunds;
 import static dev.paysaga.simulation.CardMutations.review;
 import static dev.paysaga.simulation.CardMutations.snapshot;
 import static dev.paysaga.simulation.CardMutations.worker;
+import static dev.paysaga.simulation.FailedRefundsTest.GUIDE_AND_CONSOLE;
 import static dev.paysaga.simulation.FailedRefundsTest.SECOND_ITEM;
 import static dev.paysaga.simulation.FailedRefundsTest.SHOP_AND_CONSOLE;
-import static dev.paysaga.simulation.FailedRefundsTest.SHOP_AND_OPERATOR;
 import static dev.paysaga.simulation.PayerSideTest.BLOCKED_AND_RETURNED;
 import static dev.paysaga.simulation.PayerSideTest.CANCELED_AND_CAPTURED;
 import static dev.paysaga.simulation.PayerSideTest.ONE_CLAIM;
@@ -79,8 +79,8 @@ final class PayerMutants {
                     }
                 }),
                 requested(
-                        "an operator's retry does not count as the shop's own",
-                        SHOP_AND_OPERATOR,
+                        "a shop's new return may repeat a failed refund of staff",
+                        GUIDE_AND_CONSOLE,
                         (request, payment) -> request.setByOperator(null)),
                 dropping("a failed refund gets a work order", ONE_CLAIM, AccountWorkOrder.class::isInstance),
                 dropping(
