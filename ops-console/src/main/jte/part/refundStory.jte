@@ -28,7 +28,7 @@
 <td data-label="Refund">${Text.capitalized(refund.name())}@if(refund.equals(asked)) <span class="state warn">In question</span>@endif</td>
 <td data-label="Made by">${refund.origin()}</td>
 <td data-label="Amount" class="number">${story.format(refund.amount())}</td>
-<td data-label="Outcome"><span class="state ${refund.hasFailed() ? "bad" : "plain"}">${refund.outcome()}</span><div class="more">${refund.why()}</div></td>
+<td data-label="Outcome"><span class="state ${refund.hasFailed() ? "bad" : refund.waiting() ? "warn" : "plain"}">${refund.outcome()}</span><div class="more">${refund.why()}</div></td>
 <td data-label="Counted as">
 @if(refund.unclear() < refund.amount())
 @for(var part : refund.replaces().entrySet())<div>${story.format(part.getValue())} for ${CardRefund.name(part.getKey())}</div>@endfor
@@ -43,7 +43,7 @@
 </tbody>
 </table>
 </div>
-@if(story.refunds().asked().isPresent())<p class="more">What is still owed is only a guess while a refund is unclear.</p>@endif
+@if(story.refunds().asked().isPresent())<p class="more">What is still owed may change with your answer.</p>@endif
 @endif
 @if(!payment.disputes().isEmpty())
 <div class="scroll" tabindex="0" role="region" aria-label="Disputes">

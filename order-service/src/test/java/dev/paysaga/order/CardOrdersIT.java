@@ -15,6 +15,7 @@ import dev.paysaga.events.OrderReviewed;
 import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentDisputed;
@@ -22,6 +23,7 @@ import dev.paysaga.events.PaymentProcessing;
 import dev.paysaga.events.PaymentReviewed;
 import dev.paysaga.events.PaymentVoided;
 import dev.paysaga.events.RefundCompleted;
+import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.StockCommitted;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,6 +232,33 @@ class CardOrdersIT extends OrderTestBase {
         poll(new PaymentCaptured(id, merchant, "EUR", 1_263L));
 
         assertThat(published(id)).endsWith("CaptureRequested", "SagaStuck", "WorkOrderOpened", "WorkOrderResolved");
+    }
+
+    @Test
+    void a_refund_that_waits_for_an_answer_shows_that_and_has_no_deadline() throws Exception {
+        UUID id = authorized();
+        String refunds = "/v1/orders/" + id + "/refunds";
+        post("/v1/orders/" + id + "/captures", example(1));
+        poll(new PaymentCaptured(id, merchant, "EUR", 1_263L), new StockCommitted(id, merchant));
+        post(refunds, refund("R-2", 300, "tea"));
+        long stuck = queries.countWaiting().get(OrderStatus.REFUNDING).stuck();
+
+        poll(question(id, 1, true));
+
+        assertThat(json(get(refunds + "/R-2")).get("waiting").asBoolean()).isTrue();
+        assertThat(deadline(id)).isNull();
+        assertThat(queries.countWaiting().get(OrderStatus.REFUNDING).stuck()).isEqualTo(stuck);
+
+        poll(question(id, 2, null));
+
+        assertThat(json(get(refunds + "/R-2")).get("waiting").asBoolean()).isFalse();
+        assertThat(deadline(id)).isInTheFuture();
+        assertThat(published(id)).doesNotContain("SagaStuck", "WorkOrderOpened", "WorkOrderResolved");
+    }
+
+    private PaymentBalanceChanged question(UUID id, int version, @Nullable Boolean waiting) {
+        var facts = new RefundFacts("R-2", 300L, Map.of(), 0L, 300L, 0L, "GUESSED", false, false, waiting, 0L);
+        return new PaymentBalanceChanged(id, merchant, "EUR", 0L, 0L, 0L, 300L, 0L, List.of(), version, List.of(facts));
     }
 
     @Test

@@ -9,7 +9,7 @@ package dev.paysaga.events;
  * @param pending the refunds without an outcome
  * @param chargedBack what disputes and returned debits have taken and not reinstated
  * @param paidElsewhere what an operator has recorded as paid to the payer in another way
- * @param promised all new returns less what staff have waived; 0 until a failed refund has left a debt
+ * @param promised all new returns and accepted excesses, less what staff have waived; 0 until a failed refund has left a debt
  * @param unintended what refunds and payments elsewhere have paid beyond that
  */
 public record PaymentBalance(

@@ -46,6 +46,7 @@ final class CardInvariants {
                         "a canceled order keeps nothing",
                         each(saga -> saga.hasUnknownOutcome() ? null : keepsAtMost(shownAsOwed(saga), saga))),
                 atRest("an unknown outcome has a work order", each(CardInvariants::unknownIsReported)),
+                atRest("a waiting refund is shown to the shop, and only then", each(CardInvariants::waitIsShown)),
                 atRest("the merchant knows all refunds and disputes", each(CardInvariants::merchantKnows)));
     }
 
@@ -159,12 +160,21 @@ final class CardInvariants {
                 .count();
         long waiting = calls(saga).stream()
                 .filter(CardCall::open)
-                .filter(call -> call.kind() == CardCall.Kind.REFUND ? saga.refundIsHeld() : saga.isProcessing())
+                .filter(call -> call.kind() == CardCall.Kind.REFUND ? saga.refundIsHeld() || (saga.awaitsAnswer() && !call.reported()) : saga.isProcessing())
                 .count();
         // A processing payment can have a work order without a call.
         return open - waiting <= reported && reported <= open + (saga.isProcessing() ? 1 : 0)
                 ? null
                 : "open calls " + open + ", work orders " + reported;
+    }
+
+    /** The order has no deadline for such a refund, so the work order is all that leads to its end. */
+    private static @Nullable String waitIsShown(Saga saga) {
+        if (saga.lacksEvent() || saga.order().isEmpty() || saga.hasUnknownOutcome() || saga.refundIsHeld()) {
+            return null;
+        }
+        boolean shown = saga.status() == OrderStatus.REFUNDING && !saga.order().orElseThrow().isWaiting();
+        return shown == saga.awaitsAnswer() ? null : "the order shows a wait: " + shown + ", a work order: " + !shown;
     }
 
     private static @Nullable String merchantKnows(Saga saga) {

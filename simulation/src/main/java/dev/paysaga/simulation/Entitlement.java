@@ -6,6 +6,7 @@ import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.events.RefundKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,19 @@ final class Entitlement {
     }
 
     private long unlimited() {
-        return returned.values().stream().mapToLong(Long::longValue).sum() - pocket.waived();
+        return returned.values().stream().mapToLong(Long::longValue).sum() + accepted() - pocket.waived();
+    }
+
+    /** By item. A duplicate that has failed is no longer accepted. */
+    Map<String, Long> acceptedExcess() {
+        var left = new HashMap<>(pocket.excess());
+        left.replaceAll((item, excess) -> Math.clamp(-lacks(item), 0, excess));
+        left.values().removeIf(excess -> excess == 0);
+        return left;
+    }
+
+    long accepted() {
+        return acceptedExcess().values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** What the payer has not got for this item, in any way. Negative if it was made good twice. */

@@ -341,7 +341,14 @@ public final class PaymentInvariants {
 
         /** Whether the order cannot go on before a person acts. A work order about a debt or a difference does not stop it. */
         boolean waitsForPerson() {
-            return lacksEvent() || hasUnknownOutcome() || isOpen(Kind.REFUND_SUSPENDED) || refundIsHeld();
+            return lacksEvent() || hasUnknownOutcome() || isOpen(Kind.REFUND_SUSPENDED) || refundIsHeld() || awaitsAnswer();
+        }
+
+        /** Whether a work order tells staff that a refund waits for their answer. */
+        boolean awaitsAnswer() {
+            return money().firstOpen(Kind.REFUND_UNCLEAR)
+                    .filter(question -> question.subject() != null && "PAYER_WAITING".equals(question.subject().cause()))
+                    .isPresent();
         }
 
         /** Whether a work order asks what has happened at the provider. */

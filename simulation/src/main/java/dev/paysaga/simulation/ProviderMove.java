@@ -200,7 +200,7 @@ final class ProviderMove {
             return pocket;
         }
         if (owed < 0) {
-            return pocket.accepting(owed);
+            return verdicts().accepted(-owed);
         }
         Map<String, Long> listed = money.payment().debts().owed();
         if (refundNo == null) {
@@ -407,6 +407,9 @@ final class ProviderMove {
                 .removeIf(key -> delayed.stream().noneMatch(call -> call.id().equals(key))
                         && card().calls().stream()
                                 .noneMatch(call -> call.open() && call.id().equals(key)));
+        if (!pocket.excess().isEmpty()) {
+            pocket = pocket.accepting(pocket.accepted(), new Entitlement(money.payment(), books, pocket).acceptedExcess());
+        }
         boolean misreported =
                 books.stage() != ProviderBooks.Stage.HELD && events.stream().anyMatch(CaptureFailed.class::isInstance);
         Money after = money.with(

@@ -3,6 +3,7 @@ package dev.paysaga.simulation;
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
+import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.events.RefundKind;
 import dev.paysaga.simulation.AccountRole.Money;
 import java.util.HashMap;
@@ -17,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefundVerdicts {
 
+    private final Payment payment;
     private final Card card;
     private final ProviderBooks books;
     private final Pocket pocket;
     private final Entitlement due;
 
     RefundVerdicts(Money money, ProviderBooks books, Pocket pocket) {
-        this.card = money.payment().requireCard();
+        this.payment = money.payment();
+        this.card = payment.requireCard();
         this.books = books;
         this.pocket = pocket;
         this.due = new Entitlement(money.payment(), books, pocket);
@@ -92,6 +95,19 @@ final class RefundVerdicts {
         return paid
                 ? judged.judged(excess("the payer is paid", amount)).paid(amount, byItem)
                 : judged.waiving(total, byItem);
+    }
+
+    /** Staff accept that the payer owes this amount. What refunds have paid too much then counts as due; a chargeback does not. */
+    Pocket accepted(long amount) {
+        var byItem = new HashMap<>(due.acceptedExcess());
+        long left = Math.clamp(-due.items().stream().mapToLong(due::lacks).sum() - due.accepted(), 0, amount);
+        for (String item : due.items()) {
+            long part = Math.clamp(-due.lacks(item) - byItem.getOrDefault(item, 0L), 0, left);
+            byItem.merge(item, part, Long::sum);
+            left -= part;
+        }
+        Pocket next = pocket.accepting(0, byItem);
+        return next.accepting(new Entitlement(payment, books, next).granted() - due.granted() - amount, byItem);
     }
 
     private long spread(long amount, List<String> items, Map<String, Long> byItem) {

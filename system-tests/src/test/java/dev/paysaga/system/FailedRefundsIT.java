@@ -41,11 +41,12 @@ class FailedRefundsIT {
 
         accepted(request(shop.merchant.token(), "R-2", 300, stated));
 
-        assertThat(awaitRefund("R-2", "FAILED").text("failure")).isEqualTo("REFUNDED_ELSEWHERE");
         if (stated.isEmpty()) {
+            awaitWaiting("R-2");
             shop.resolve("REFUND_UNCLEAR", "RETRY");
             shop.resolve("REFUND_UNCLEAR", "RETRY");
         }
+        assertThat(awaitRefund("R-2", "FAILED").text("failure")).isEqualTo("REFUNDED_ELSEWHERE");
         shop.awaitPayerBalance(1000, 300, 0);
         shop.awaitSettled("PARTIALLY_REFUNDED", 700, "CHARGE", "REFUND", "REFUND_REVERSAL", "REFUND");
     }
@@ -58,10 +59,59 @@ class FailedRefundsIT {
 
         accepted(request(shop.merchant.token(), "R-2", 1000, ", 'alreadyReturned': 0"));
 
-        assertThat(awaitRefund("R-2", "FAILED").number("unclear")).isEqualTo(1000);
+        awaitWaiting("R-2");
         shop.resolve("REFUND_UNCLEAR", "RETRY");
         shop.awaitPayerBalance(1000, 0, 0);
         shop.awaitSettled("PAID", 1000, "CHARGE", "REFUND", "REFUND_REVERSAL");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void a_second_return_of_the_same_amount_waits_and_is_then_paid() {
+        failRefundOf(300);
+        accepted(request(operator, "by-staff", 300, RETRY));
+        awaitRefund("by-staff", "COMPLETED");
+
+        accepted(request(shop.merchant.token(), "R-2", 300, ""));
+
+        awaitWaiting("R-2");
+        shop.resolve("REFUND_UNCLEAR", "RETURN");
+        assertThat(awaitRefund("R-2", "COMPLETED").body().path("waiting").asBoolean(true)).isFalse();
+        shop.awaitPayerBalance(1000, 600, 0);
+        shop.awaitSettled("PARTIALLY_REFUNDED", 400, "CHARGE", "REFUND", "REFUND_REVERSAL", "REFUND", "REFUND");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void the_guides_shop_repeats_a_failed_refund_of_staff_and_nothing_stays_owed() {
+        failRefundOf(300, operator);
+
+        accepted(request(shop.merchant.token(), "R-2", 300, ", 'replaces': {}, 'alreadyReturned': 0"));
+
+        awaitRefund("R-2", "COMPLETED");
+        assertThat(openWorkOrder().path("kind").asText()).isEqualTo("REFUND_UNCLEAR");
+        shop.resolve("REFUND_UNCLEAR", "RETRY");
+        shop.awaitPayerBalance(1000, 300, 0);
+        shop.awaitSettled("PARTIALLY_REFUNDED", 700, "CHARGE", "REFUND", "REFUND_REVERSAL", "REFUND");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void an_accepted_excess_does_not_offset_a_later_debt() {
+        failRefundOf(200);
+        accepted(request(shop.merchant.token(), "R-2", 200, ", 'replaces': {'R-1': 200}"));
+        awaitRefund("R-2", "COMPLETED");
+        shop.provider.refund(shop.page, 200);
+        shop.resolve("REFUND_UNCLEAR", "RETRY");
+        shop.resolve("REPAID_TWICE", "WRITE_OFF");
+        shop.awaitPayerBalance(1000, 400, 0);
+        accepted(request(shop.merchant.token(), "R-3", 200, ", 'replaces': {}"));
+        awaitRefund("R-3", "COMPLETED");
+
+        shop.provider.failRefund(shop.page);
+
+        assertThat(awaitRefund("R-3", "FAILED").number("owed")).isEqualTo(200);
+        assertThat(openWorkOrder().path("kind").asText()).isEqualTo("REFUND_OWED");
     }
 
     @ParameterizedTest
@@ -109,9 +159,19 @@ class FailedRefundsIT {
         shop.awaitPayerBalance(1000, 300, 0);
     }
 
+    private void awaitWaiting(String refundNo) {
+        eventually(() -> assertThat(refund(refundNo).body().path("waiting").asBoolean()).isTrue());
+        assertThat(refund(refundNo).text("status")).isEqualTo("REQUESTED");
+        assertThat(openWorkOrder().path("detail").asText()).startsWith("The payer is waiting");
+    }
+
     private void failRefundOf(long amount) {
+        failRefundOf(amount, shop.merchant.token());
+    }
+
+    private void failRefundOf(long amount, String token) {
         shop.paidOrder();
-        accepted(request(shop.merchant.token(), "R-1", amount, ""));
+        accepted(request(token, "R-1", amount, ""));
         awaitRefund("R-1", "COMPLETED");
         shop.provider.failRefund(shop.page);
         assertThat(awaitRefund("R-1", "FAILED").number("owed")).isEqualTo(amount);

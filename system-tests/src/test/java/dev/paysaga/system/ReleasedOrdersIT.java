@@ -176,7 +176,7 @@ final class ReleasedOrdersIT {
     void a_retry_after_a_write_off_is_not_sent() throws Exception {
         assertThat(refund("refund-waived", "\"amount\": 300").statusCode()).isEqualTo(202);
 
-        awaitBalance("refund-waived", 0, 0, "REFUND_UNCLEAR 300");
+        awaitBalance("refund-waived", 0, 300, "REFUND_UNCLEAR 300");
         resolve("refund-waived", "{\"action\": \"RETRY\"}");
         awaitBalance("refund-waived", 0, 0, "");
         assertThat(refundedByProvider("refund-waived")).isZero();
@@ -207,7 +207,7 @@ final class ReleasedOrdersIT {
         assertThat(refund(number, "\"amount\": 200, \"alreadyReturned\": 300").statusCode())
                 .isEqualTo(202);
 
-        awaitBalance(number, 500, 0, "REFUND_UNCLEAR 200");
+        awaitBalance(number, 300, 200, "REFUND_UNCLEAR 200");
         resolve(number, "{\"action\": \"RETURN\"}");
         awaitBalance(number, 500, 0, "");
         assertThat(refundedByProvider(number)).isEqualTo(200);

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,6 +39,10 @@ public final class CardStore {
     public static final String DUE_NOW = "update card_payments set routine = false, due_at = least(due_at, now())";
 
     private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** The rows of releases up to 0.7.0 lack {@code accepted}. */
+    private static final ObjectReader PURPOSES =
+            JSON.readerFor(Card.Purposes.class).without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
 
     private static final BatchStatement<Payment> SAVE_CARDS = new BatchStatement<Payment>("""
             insert into card_payments ({columns}) select * from unnest({arrays})
@@ -112,7 +118,7 @@ public final class CardStore {
 
     private static Card card(String json, @Nullable String purposes) {
         Card card = JSON.readValue(json, Card.class);
-        return purposes == null ? card : card.with(JSON.readValue(purposes, Card.Purposes.class), List.of());
+        return purposes == null ? card : card.with(PURPOSES.readValue(purposes), List.of());
     }
 
     /** The orders to which one of the provider's ids belongs. */

@@ -155,8 +155,9 @@ class PaymentApi {
      * @param nextAttemptAt time of the next attempt; null if there is none
      * @param providerReason the provider's term for why a card refund is pending or has failed; null if it gives none
      * @param replaces the refunds that a card refund repeats, each with the part of its amount; the rest is a new return
-     * @param unclear the part of the amount for which that is only a guess
+     * @param unclear the part of the amount about which staff have yet to answer
      * @param asked whether the open REFUND_UNCLEAR work order is about this refund
+     * @param waiting whether it is not sent until staff have answered
      * @param owed what the payer still lacks because it failed
      * @param waived the part of its debt that staff have written off
      */
@@ -171,6 +172,7 @@ class PaymentApi {
             Map<String, Long> replaces,
             long unclear,
             boolean asked,
+            boolean waiting,
             long owed,
             long waived) {
 
@@ -192,6 +194,7 @@ class PaymentApi {
                                 purpose == null ? Map.of() : purpose.replaces(),
                                 purpose == null ? 0 : debts.unclear(purpose),
                                 purpose != null && purpose.equals(question),
+                                debts.waits(refund.refundNo()),
                                 owed.getOrDefault(refund.refundNo(), 0L),
                                 purpose == null ? 0 : purpose.waived());
                     })

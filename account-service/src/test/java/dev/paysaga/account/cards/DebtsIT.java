@@ -106,12 +106,36 @@ class DebtsIT extends CardTestBase {
         assertLedgerBalances();
 
         poll(refund(order, "R2", "EUR", 300));
+        awaitDebts(order, "REFUND_UNCLEAR T-1 300");
+        resolve(order, "RETRY").expectStatus().isOk();
         eventually(() -> assertThat(payment(order).path("refunds").findValuesAsString("reason"))
                 .contains("REFUNDED_ELSEWHERE"));
         assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
-        assertThat(debts(order)).containsExactly("REFUND_UNCLEAR T-1 300");
-        resolve(order, "RETURN").expectStatus().isOk();
-        assertThat(debts(order)).containsExactly("REFUND_OWED T-1 300");
+        assertThat(debts(order)).isEmpty();
+    }
+
+    @Test
+    void a_waiting_refund_is_sent_once_after_its_answer_also_if_the_database_was_restored() {
+        UUID order = owedWithoutCallbacks();
+        resolve(order, "WRITE_OFF").expectStatus().isOk();
+        poll(refund(order, "R2", "EUR", 299));
+        eventually(() -> assertThat(jdbc.sql("select count(*) from provider_calls where order_id = ? and open and planned_at > now()")
+                        .param(order)
+                        .query(Long.class)
+                        .single())
+                .isOne());
+        assertThat(payment(order).at("/refunds/1/waiting").asBoolean()).isTrue();
+        assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
+        jdbc.sql("insert into database_restores values (now())").update();
+        try {
+            resolve(order, "RETURN").expectStatus().isOk();
+
+            awaitBalance(701);
+        } finally {
+            jdbc.sql("delete from database_restores").update();
+        }
+        assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(2);
+        assertThat(debts(order)).isEmpty();
     }
 
     @Test

@@ -27,7 +27,7 @@ final class RefundAdvice {
         String list = Layout.command("work-orders list");
         if (WorkOrderText.is(WorkOrderKind.REFUND_UNCLEAR, after)) {
             out.println(
-                    "This sent no money. If the payer now lacks money or has too much, or another refund is unclear,"
+                    "A waiting refund is now sent if it is due. If another refund is unclear, or the payer lacks money or has too much,"
                             + " a new work order shows that: " + list);
         } else if (WorkOrderText.is(WorkOrderKind.REFUND_OWED, after) && after.hasNonNull("refundNo")) {
             out.println("If other refunds are still owed, a new work order shows them: " + list);

@@ -140,7 +140,7 @@ final class WorkOrdersCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             REFUND_UNCLEAR | RETRY     | R-1 | --amount 10.00 | "amount":1000   | Retry of       R-1
-            REFUND_UNCLEAR | RETURN    |     | ''             | "amount":null   | This sent no money
+            REFUND_UNCLEAR | RETURN    |     | ''             | "amount":null   | is now sent if it is due
             REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | Only if you are carol, send 70.00 EUR
             REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | Only if you are carol, send 30.00 EUR
             REFUND_OWED    | WRITE_OFF | R-1 | ''             | "amount":null   | only what is owed for refund R-1

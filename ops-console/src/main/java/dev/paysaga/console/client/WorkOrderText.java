@@ -279,14 +279,21 @@ public record WorkOrderText(
     }
 
     private static WorkOrderText unclearRefund(String cause, String order, String amount) {
+        String what = "A refund for " + order
+                + " may repeat another one, or be a new return. The amount in question is " + amount + ".";
+        if (cause.equals("PAYER_WAITING")) {
+            return new WorkOrderText(
+                    "The payer is waiting for your answer. " + what,
+                    "Find out what the refund in question was for, in your shop or from the colleague who made it. Do not refund in another way."
+                            + " After your answer, Paysaga sends the waiting refund unless it would repay a return twice.",
+                    null);
+        }
         return new WorkOrderText(
-                "A refund for " + order
-                        + " may repeat another one, or be a new return. The amount in question is " + amount
-                        + ".",
+                what,
                 (cause.equals("BY_STAFF")
                                 ? "Ask the colleague who made this refund what it was for."
                                 : "Look up in your shop what this refund was for.")
-                        + " Until you answer, failed refunds of this order cannot be retried, paid or written off. Your answer sends no money."
+                        + " Until you answer, failed refunds of this order cannot be retried, paid or written off."
                         + " If the payer then lacks money or has too much, a new work order opens.",
                 null);
     }
@@ -295,7 +302,7 @@ public record WorkOrderText(
         String answer = switch (requireNonNullElse(item.action(), "")) {
             case "RETRY" -> "Staff answered that it was a retry.";
             case "RETURN" -> "Staff answered that it is a new return.";
-            default -> "The answer is no longer needed.";
+            default -> "This answer is no longer needed. If a question remains, the order has a new work order.";
         };
         return new WorkOrderText("The purpose of a refund for " + order + " was unclear. " + answer, "", null);
     }

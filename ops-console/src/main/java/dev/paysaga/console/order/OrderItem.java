@@ -105,7 +105,7 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
         return purposes()
                 .getOrDefault(
                         refund.refundNo(),
-                        new OrderRows.Purpose(Objects.requireNonNullElse(refund.replaces(), Map.of()), 0, 0));
+                        new OrderRows.Purpose(Objects.requireNonNullElse(refund.replaces(), Map.of()), 0, 0, null));
     }
 
     /** The dashboard refunds that are owed or unclear, but are not among the order's refunds, by number. */

@@ -186,6 +186,19 @@ class RefundWorkOrdersIT extends LedgerServer {
         assertThat(get(selection(path))).contains("No action applies");
     }
 
+    @Test
+    void a_question_says_that_the_payer_is_waiting() throws Exception {
+        String path = workOrder(
+                "REFUND_UNCLEAR",
+                3000,
+                "R-1 3000 FAILED waived=3000; R-2 3000 PENDING unclear=3000 asked=1 waiting=1",
+                "\"subject\": {\"outTradeNo\": \"1001\", \"currency\": \"EUR\", \"amount\": 3000, \"cause\": \"PAYER_WAITING\"}");
+
+        assertThat(get(path))
+                .containsSubsequence("The payer is waiting for your answer.", "Refund R-2", "Waits for an answer")
+                .doesNotContain("nothing is sent", "Sends no money", "Recommended");
+    }
+
     @ParameterizedTest
     @CsvSource({"30.01, Enter a part from 0.01 EUR to 30.00 EUR", "1.000, is ambiguous"})
     void a_wrong_part_is_refused_and_the_form_is_kept(String amount, String message) throws Exception {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param providerReason the provider's term for why a card refund failed; null if it gave none
  * @param restock units that go back into stock once it is completed
  * @param replaces the failed refunds that it retries, each with its part of the amount; the rest is a new return
- * @param unclear the part of the amount for which that is only a guess, until staff have answered
+ * @param unclear the part of the amount about which staff have yet to say whether it is a retry
+ * @param waiting whether it stays REQUESTED until staff have answered; it is then sent if it is due
  * @param owed what the payer still lacks because this card refund failed
  * @param version grows with each change
  */
@@ -45,6 +46,7 @@ record RefundView(
         List<Restock> restock,
         Map<String, Long> replaces,
         long unclear,
+        boolean waiting,
         long owed,
         Instant createdAt,
         Instant updatedAt,
@@ -53,7 +55,7 @@ record RefundView(
     static RefundView of(StoredRefund stored) {
         Refund refund = stored.refund();
         Purpose purpose = requireNonNullElse(
-                stored.purpose(), new Purpose(requireNonNullElse(refund.terms().replaces(), Map.of()), 0, 0));
+                stored.purpose(), new Purpose(requireNonNullElse(refund.terms().replaces(), Map.of()), 0, 0, null));
         return new RefundView(
                 stored.orderId(),
                 refund.refundNo(),
@@ -66,6 +68,7 @@ record RefundView(
                 refund.terms().restock().stream().map(Restock::of).toList(),
                 new TreeMap<>(purpose.replaces()),
                 purpose.unclear(),
+                purpose.waits() && refund.status() == RefundStatus.REQUESTED,
                 purpose.owed(),
                 stored.createdAt(),
                 stored.updatedAt(),

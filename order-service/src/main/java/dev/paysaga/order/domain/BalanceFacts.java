@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the last PaymentBalanceChanged of a card order has reported; that event explains the amounts. Stored as JSON, so components must
@@ -24,7 +25,12 @@ public record BalanceFacts(
         Map<String, Purpose> refunds) {
 
     /** As in RefundFacts. */
-    public record Purpose(Map<String, Long> replaces, long unclear, long owed) {}
+    public record Purpose(Map<String, Long> replaces, long unclear, long owed, @Nullable Boolean waiting) {
+
+        public boolean waits() {
+            return Boolean.TRUE.equals(waiting);
+        }
+    }
 
     public BalanceFacts {
         refunds = Map.copyOf(Objects.requireNonNullElse(refunds, Map.of())); // the rows of release 0.5.0 lack them
@@ -44,7 +50,12 @@ public record BalanceFacts(
                         .collect(Collectors.toMap(
                                 RefundFacts::getRefundNo,
                                 facts -> new Purpose(
-                                        Map.copyOf(facts.getReplaces()), facts.getUnclear(), facts.getOwed()))));
+                                        Map.copyOf(facts.getReplaces()), facts.getUnclear(), facts.getOwed(), facts.getWaiting()))));
+    }
+
+    /** Whether this refund waits for an answer from staff. */
+    boolean waits(String refundNo) {
+        return refunds.get(refundNo) instanceof Purpose purpose && purpose.waits();
     }
 
     /**

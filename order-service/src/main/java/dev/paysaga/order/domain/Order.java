@@ -156,11 +156,11 @@ public record Order(
         return terms.merchantId();
     }
 
-    /** Whether the order waits for another service. With only suspended refunds open it waits for a person instead. */
+    /** Whether the order waits for another service. A refund that is suspended, or needs an answer, waits for a person instead. */
     public boolean isWaiting() {
         return switch (status) {
             case CREATED, STOCK_RESERVED, PROCESSING, AUTHORIZED, CAPTURING, CONFIRMED, CANCELING -> true;
-            case REFUNDING -> refunds.stream().anyMatch(refund -> refund.status() == RefundStatus.REQUESTED);
+            case REFUNDING -> refunds.stream().anyMatch(refund -> refund.status() == RefundStatus.REQUESTED && !facts.waits(refund.refundNo()));
             case UNSEEN, PAID, CANCELED, PARTIALLY_REFUNDED, REFUNDED -> false;
         };
     }

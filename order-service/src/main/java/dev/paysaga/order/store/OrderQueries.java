@@ -231,9 +231,10 @@ public final class OrderQueries {
         jdbc.sql("""
                         select state, count(*),
                                count(*) filter (where deadline_at is null
-                                                  and (state <> ? or exists (select from refunds r
-                                                                              where r.order_id = o.order_id
-                                                                                and r.state = ?)))
+                                                  and (state <> ? or exists (
+                                                       select from refunds r join orders paid using (order_id)
+                                                        where r.order_id = o.order_id and r.state = ?
+                                                          and (paid.balance_facts -> 'refunds' -> r.refund_no ->> 'waiting')::boolean is not true)))
                           from %s o
                         group by state
                         """.formatted(OrderStates.WAITING))

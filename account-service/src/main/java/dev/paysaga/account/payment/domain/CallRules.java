@@ -32,9 +32,12 @@ public record CallRules(Instant now, Instant restoredAt, Duration keyLifetime, D
      * before the restore, so the same time must pass after it.
      */
     boolean isOverdue(CardCall call) {
-        return isOlder(call, refundUnknown)
-                && !(predatesRestore(call)
-                        && restoredAt.plus(refundUnknown.minus(keyLifetime)).isAfter(now));
+        return isOlder(call, refundUnknown) && !(predatesRestore(call) && wasJustRestored());
+    }
+
+    /** Whether a send of a lost database may still be in flight. */
+    boolean wasJustRestored() {
+        return restoredAt.plus(refundUnknown.minus(keyLifetime)).isAfter(now);
     }
 
     private boolean isOlder(CardCall call, Duration age) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the captureNo or refundNo; empty for other kinds
  * @param generation how many keys were used for the same purpose before
  * @param amount minor units; 0 for CLOSE and VOID
- * @param plannedAt in the future for a refund that {@link #isPostponed is postponed}
+ * @param plannedAt in the future for a refund that {@link #isPostponed is postponed} or {@link #hasWaited has waited}
  * @param open until a snapshot settles it
  * @param keySpent whether the provider has stored a failure under the key, or an operator has stopped the call
  * @param refusal the reason while {@link State#REFUSED}
@@ -37,6 +37,9 @@ public record CardCall(
         @Nullable String refusal,
         boolean reported,
         Outcome.Trace trace) {
+
+    /** The {@code plannedAt} of a waiting refund, so that a restart of the database does not make it look sent. */
+    static final Instant AFTER_ANSWER = Instant.parse("9999-01-01T00:00:00Z");
 
     /** Stored by name, and part of the id. */
     public enum Kind {
@@ -96,6 +99,16 @@ public record CardCall(
                 && kind == Kind.REFUND
                 && number.equals(UnwantedCards.CANCEL)
                 && plannedAt.isAfter(now);
+    }
+
+    /** Whether it was last seen waiting for an answer. */
+    boolean hasWaited() {
+        return plannedAt.equals(AFTER_ANSWER);
+    }
+
+    /** Only for a call that was never sent. */
+    CardCall plannedAgain(Instant at) {
+        return unsent(id, kind, number, generation, amount, at);
     }
 
     CardCall sent(Instant at) {

@@ -69,7 +69,7 @@ public final class CardCalls {
             }
             boolean inDoubt = stored.state() == State.PLANNED && rules.predatesRestore(stored);
             CardCall call = RefundLimits.apply(inDoubt ? stored.sent(stored.plannedAt()) : stored, change);
-            change.put(call);
+            change.put(call.hasWaited() ? afterWaiting(call, change, rules) : call);
             if (call.kind() != Kind.REFUND && rules.isSpent(call)) {
                 change.put(call.closed(false));
                 change.plan(call.kind(), call.number(), call.amount(), rules.now());
@@ -79,6 +79,15 @@ public final class CardCalls {
             }
         }
         return change.decision();
+    }
+
+    /** The key's lifetime begins with the answer. A lost database may have had that answer too, and have just sent the refund. */
+    private static CardCall afterWaiting(CardCall call, CardChange change, CallRules rules) {
+        if (call.state() != State.PLANNED || change.debts().waits(call.number())) {
+            return call;
+        }
+        CardCall due = call.plannedAgain(rules.now());
+        return rules.wasJustRestored() ? due.sent(rules.now()) : due;
     }
 
     /**
@@ -110,10 +119,15 @@ public final class CardCalls {
         return active(payment).stream()
                 .filter(call ->
                         call.state() != State.ACCEPTED && !rules.isSpent(call) && !call.isPostponed(rules.now()))
+                .filter(call -> !waitsForAnswer(call, payment))
                 .filter(call -> !accounts.isMerchantBlocked()
                         || call.kind() != Kind.REFUND
                         || call.number().equals(UnwantedCards.CANCEL))
                 .toList();
+    }
+
+    static boolean waitsForAnswer(CardCall call, Payment payment) {
+        return call.kind() == Kind.REFUND && payment.debts().waits(call.number());
     }
 
     /** No page is created unless its order's number and reference are known to be free. */

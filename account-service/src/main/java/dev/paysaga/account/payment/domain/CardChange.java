@@ -60,6 +60,9 @@ final class CardChange {
                         ? payment.requireCard().purposes().refunds()
                         : payment.debts().purposes());
         concernsBalance = !purposes.equals(payment.requireCard().purposes()) && debts().hasHistory();
+        if (debt.owedToPayer() < 0) {
+            Debts.excludeAcceptedExcess(this);
+        }
     }
 
     /** For a recovery. A payment that it has restored in part must not look like one that an earlier release has stored. */

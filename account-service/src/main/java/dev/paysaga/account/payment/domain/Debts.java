@@ -27,8 +27,8 @@ final class Debts {
     static void follow(CardChange change) {
         if (change.captured() > 0) {
             UnwantedCards.followSuspense(change);
-            RefundDebts debts = change.debts();
-            change.put(change.card().promises().with(debts.promised(), debts.unintended()));
+            RefundDebts debts = change.debts().accepting(0);
+            store(debts, change);
             report(debts.question() != null, change);
             RefundQuestions.follow(debts.question(), change);
             publish(change);
@@ -118,6 +118,29 @@ final class Debts {
         if (close(change).owedToPayer() > 0) {
             change.put(change.debts().waived(refundNo));
         }
+        excludeAcceptedExcess(change);
+    }
+
+    /**
+     * Staff have got an accepted excess back, or have given it up, so it must not offset later debts. Releases up to 0.7.0 only closed
+     * its work order. A chargeback keeps counting, because it can still be reversed.
+     */
+    static void excludeAcceptedExcess(CardChange change) {
+        Card.Debt last = last(change);
+        if (last.open() || last.owedToPayer() >= 0 || last.owedToPayer() != change.balance().unsettled()) {
+            return;
+        }
+        RefundDebts debts = change.debts();
+        if (debts.unintended() > 0) {
+            store(debts.accepting(Math.min(-last.owedToPayer(), debts.unintended())), change);
+            long rest = change.balance().unsettled();
+            change.put(new Card.Debt(last.number(), kind(rest, change.balance()), rest, false));
+        }
+    }
+
+    private static void store(RefundDebts debts, CardChange change) {
+        change.put(debts);
+        change.put(change.card().promises().with(debts.promised(), debts.unintended()));
     }
 
     /** An operator pays failed refunds in another way. */

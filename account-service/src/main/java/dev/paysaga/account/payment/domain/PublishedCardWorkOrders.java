@@ -111,7 +111,8 @@ final class PublishedCardWorkOrders {
             if (call.kind() == CardCall.Kind.REFUND
                     && call.state() != CardCall.State.REFUSED
                     && id.equals(refundUnknownId(call.number(), change))) {
-                change.put((call.sends() == 0 ? call.sent(call.plannedAt()) : call).withWorkOrder());
+                Instant sentAt = call.hasWaited() ? Instant.EPOCH : call.plannedAt();
+                change.put((call.sends() == 0 ? call.sent(sentAt) : call).withWorkOrder());
             }
         }
         change.put(workOrder(id, Kind.REFUND_UNKNOWN, "", change).described(event));

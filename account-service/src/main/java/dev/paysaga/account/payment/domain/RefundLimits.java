@@ -62,13 +62,12 @@ final class RefundLimits {
         if (call.amount() > room()) {
             return refuseExcess(excessReason());
         }
-        List<String> unsent = unsent().map(CardCall::number).toList();
-        if (call.state() == State.PLANNED) {
-            change.put(change.debts().beforeSending(call.number(), limit() != null, unsent));
+        RefundDebts debts = change.debts();
+        if (debts.waits(call.number())) {
+            return call.state() == State.PLANNED ? call.plannedAgain(CardCall.AFTER_ANSWER) : call;
         }
-        RefundDebts debts = change.debts().without(unsent);
-        if (debts.isMadeGood(call.number()) || debts.mustWaitForAnswer(call.number())) {
-            change.put(change.debts().withheld(call.number()));
+        if (debts.without(unsent().map(CardCall::number).toList()).isMadeGood(call.number())) {
+            change.put(debts.withheld(call.number()));
             return refuse(Reasons.REFUNDED_ELSEWHERE);
         }
         return call;

@@ -21,10 +21,11 @@ final class RefundQuestions {
     static void follow(@Nullable RefundPurpose asked, CardChange change) {
         Card.Purposes purposes = change.card().purposes();
         UUID open = purposes.asked();
+        boolean waiting = !change.debts().waiting().isEmpty();
         UUID wanted = asked == null
                 ? null
                 : AccountWorkOrder.idOf(
-                        Kind.REFUND_UNCLEAR, change.before().orderId(), key(asked, purposes.questions()));
+                        Kind.REFUND_UNCLEAR, change.before().orderId(), key(asked, waiting, purposes.questions()));
         if (Objects.equals(open, wanted)) {
             return;
         }
@@ -32,12 +33,12 @@ final class RefundQuestions {
             Payment payment = change.before();
             change.put(new AccountWorkOrder(
                             open, Kind.REFUND_UNCLEAR, payment.orderId(), payment.merchantId(), null, null, 0, "", null)
-                    .settled("the answer no longer matters"));
+                    .settled(asked == null ? "the answer no longer matters" : "the question has changed"));
         }
         if (asked == null) {
             change.put(purposes.answered());
         } else {
-            AccountWorkOrder next = workOrder(asked, purposes.questions() + 1, change.payment());
+            AccountWorkOrder next = workOrder(asked, waiting, purposes.questions() + 1, change.payment());
             change.put(purposes.asking(next.id()));
             change.put(next);
         }
@@ -85,16 +86,18 @@ final class RefundQuestions {
         return failed.iterator().next();
     }
 
-    private static String key(RefundPurpose asked, int question) {
-        return asked.refundNo() + "/" + asked.unclear() + "/" + question;
+    /** A question is replaced when a refund begins to wait for it, so that staff are notified again. */
+    private static String key(RefundPurpose asked, boolean waiting, int question) {
+        return asked.refundNo() + "/" + asked.unclear() + "/" + question + (waiting ? "/waiting" : "");
     }
 
-    private static AccountWorkOrder workOrder(RefundPurpose asked, int question, Payment payment) {
+    private static AccountWorkOrder workOrder(RefundPurpose asked, boolean waiting, int question, Payment payment) {
+        String sender = asked.byStaff() ? "BY_STAFF" : "BY_SHOP";
         return CardWorkOrders.withoutMoney(
                 Kind.REFUND_UNCLEAR,
                 payment,
-                key(asked, question),
-                PaymentWorkOrders.subject(payment, asked.unclear(), asked.byStaff() ? "BY_STAFF" : "BY_SHOP"),
+                key(asked, waiting, question),
+                PaymentWorkOrders.subject(payment, asked.unclear(), waiting ? "PAYER_WAITING" : sender),
                 payment.story().question(asked, payment.requireCard().description() + " (" + payment.orderId() + ")"));
     }
 }

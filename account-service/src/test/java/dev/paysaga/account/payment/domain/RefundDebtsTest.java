@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
+import dev.paysaga.account.payment.domain.debts.RefundState;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
@@ -90,14 +92,14 @@ class RefundDebtsTest {
             shop r 300, fails r, shop s 300, fails s        | 300 | 0   | -                | r=300       |
             shop r 300, fails r, shop s 100                 | 300 | 0   | -                | r=200       | s
             shop r 300, fails r, shop s 400                 | 300 | 0   | -                |             | s
-            shop r 300, fails r, shop s 300                 | 300 | 0   | shop t 300       |             | s t
+            shop r 300, fails r, shop s 300                 | 300 | 0   | shop t 300, RETURN |           | s t
             shop r 300, fails r, dashboard d 300            | 300 | 0   | shop t 300       |             | d
             shop r 300, fails r                             | 300 | 0   | shop s 300 r=300 |             | s
             shop r 300, fails r                             | 300 | 0   | PAY_OUT          |             |
             shop r 300, fails r, operator console-2 300     | 300 | 0   | shop t 300       |             | console-2
             shop r 300, shop s 400, fails r, operator console-3 300 | 700 | 0 | shop t 300, fails s | s=400 | console-3
-            shop r 300, fails r, shop s 300, fails s, shop t 300    | 300 | 0 | shop u 300  |             | t u
-            shop r 300, fails r, operator console-2 300, operator console-3 400 knows=300 | 300 | 0 | fails console-3 | console-3=400 | console-2
+            shop r 300, fails r, shop s 300, fails s, shop t 300    | 300 | 0 | shop u 300, RETURN |             | t u
+            shop r 300, fails r, operator console-2 300, operator console-3 400 new knows=300 | 300 | 0 | fails console-3 | console-3=400 | console-2
             shop r 300, fails r, WRITE_OFF                  | 0   | 0   | shop s 300       |             |
             shop r 300, fails r, PAY_OUT                    | 300 | 0   | shop s 300 r=300 |             |
             shop r 300, fails r, PAY_OUT, dashboard d 300   | 300 | 300 | -                |             | d
@@ -186,6 +188,19 @@ class RefundDebtsTest {
     }
 
     @Test
+    void a_refund_that_became_unknown_after_its_wait_is_not_sent_again_by_a_recovery() {
+        play("shop r 300, fails r, WRITE_OFF, shop s 300");
+        var restored = new CardStory();
+        story.decisions.forEach(restored::apply);
+        int kept = story.decisions.size();
+        play("unseen RETURN, unseen lost, hours 24");
+
+        story.decisions.stream().skip(kept).forEach(lost -> restored.restore(lost.events(), List.of()));
+
+        assertThat(restored.sendable()).isEmpty();
+    }
+
+    @Test
     void a_write_off_by_a_replica_of_release_0_5_0_stands() {
         play("shop r 300, fails r");
         Card card = story.payment.requireCard();
@@ -222,11 +237,50 @@ class RefundDebtsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"shop s 300 r=300, 0", "CAPTURED 1000 r:300:FAILED outd:300:PENDING, 300"})
+    @CsvSource({"shop s 300 r=300, 0", "'CAPTURED 1000 r:300:FAILED outd:300:PENDING, unseen RETRY', 300"})
     void a_pending_duplicate_is_unintended_once_the_provider_shows_it(String step, long unintended) {
         play("shop r 300, fails r, WRITE_OFF, unseen " + step);
 
         assertThat(story.payment.balance().unintended()).isEqualTo(unintended);
+    }
+
+    @Test
+    void the_question_says_that_the_payer_waits_and_needs_no_frequent_inquiries() {
+        play("shop r 300, fails r, dashboard d 300");
+        assertThat(open().detail()).doesNotContain("waiting");
+
+        play("shop s 200");
+
+        assertThat(open().detail()).startsWith("The payer is waiting: your answer decides whether to send s (2.00 EUR).");
+        assertThat(CardWait.awaitsOperator(story.payment)).isTrue();
+    }
+
+    /** The guess was that the unsent request repeats the debt. */
+    @ParameterizedTest
+    @CsvSource({"-, '', REFUND_UNCLEAR 300 holds s", "RETURN, s, ''", "RETRY, '', ''"})
+    void a_guess_of_release_0_7_0_decides_nothing(String answer, String paid, String workOrders) {
+        play("shop r 300, fails r, WRITE_OFF, unseen shop s 300");
+        Card card = story.payment.requireCard();
+        var guess = new RefundPurpose("s", 0, Map.of("r", 300L), 0, 300, RefundPurpose.Basis.GUESSED, false, false, 0);
+        story.payment = story.payment.withCard(card.with(
+                card.purposes().with(List.of(card.purposes().refunds().getFirst(), guess)), card.calls()));
+
+        play("-, " + answer);
+
+        assertThat(List.of(paid(), owed(story), workOrders())).containsExactly(paid, "", workOrders);
+    }
+
+    @Test
+    void an_excess_that_was_accepted_under_release_0_7_0_offsets_no_later_debt() {
+        play("shop r 200, fails r, shop s 200 r=200, dashboard d 200, RETRY r");
+        CardChange closing = CardChange.restoring(story.payment, story.accounts);
+        Debts.close(closing);
+        story.payment = closing.silentDecision().payment();
+        story.workOrders.clear();
+
+        play("shop t 200 new, fails t");
+
+        assertThat(List.of(owed(story), workOrders())).containsExactly("t=200", "REFUND_OWED 200");
     }
 
     @Test
@@ -326,6 +380,7 @@ class RefundDebtsTest {
         while (!story.sendable().isEmpty()) {
             CardCall call = story.payment.requireCard().openCalls().stream()
                     .filter(open -> open.state() != CardCall.State.REFUSED && !open.keySpent())
+                    .filter(open -> !CardCalls.waitsForAnswer(open, story.payment))
                     .findFirst()
                     .orElseThrow();
             provider.put(call.number(), call.amount() + ":SUCCEEDED");
@@ -370,7 +425,15 @@ class RefundDebtsTest {
         return story.openWorkOrders().stream()
                 .map(story.workOrders::get)
                 .map(open -> open.kind() + " "
-                        + Objects.requireNonNull(open.subject()).amount())
+                        + Objects.requireNonNull(open.subject()).amount() + waitingFor(open))
                 .collect(Collectors.joining(", "));
+    }
+
+    private String waitingFor(AccountWorkOrder open) {
+        return "PAYER_WAITING".equals(Objects.requireNonNull(open.subject()).cause())
+                ? story.payment.debts().waiting().stream()
+                        .map(RefundState::refundNo)
+                        .collect(Collectors.joining(" ", " holds ", ""))
+                : "";
     }
 }

@@ -18,6 +18,7 @@ public record CardRefund(
         Map<String, Long> replaces,
         long unclear,
         boolean asked,
+        boolean waiting,
         long owed,
         long waived) {
 
@@ -116,7 +117,7 @@ public record CardRefund(
             case "PAID_OUT" -> "Recorded as paid";
             case "FAILED", "RETURNED" -> wasCanceledByStaff() ? "Canceled" : "Failed";
             case "SUSPENDED" -> "Suspended";
-            default -> "Pending";
+            default -> waiting ? "Waits for an answer" : "Pending";
         };
     }
 

@@ -43,13 +43,13 @@ public final class WorkOrderActions {
     private static final Option WAS_RETRY = new Option(
             "RETRY",
             "It was a retry",
-            "Sends no money. It was meant for the same return as the refund that you choose, so that return counts once.",
+            "It was meant for the same return as the refund that you choose, so that return counts once. A waiting refund is sent only if it is still due.",
             Input.REPEATED_REFUND);
 
     private static final Option NEW_RETURN = new Option(
             "RETURN",
             "It is a new return",
-            "Sends no money. The payer is entitled to %s in addition to the other refunds.",
+            "The payer is entitled to %s in addition to the other refunds. A waiting refund is sent only if it is still due.",
             Input.NONE);
 
     private static final List<Option> UNREFUNDED_CARD = List.of(

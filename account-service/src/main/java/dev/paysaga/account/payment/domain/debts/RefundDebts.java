@@ -10,6 +10,7 @@ import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,11 +26,9 @@ import org.jspecify.annotations.Nullable;
  * gives the reasons.
  *
  * <ol>
- *   <li><b>Debt.</b> A failed refund owes its new return. Replacements that have not failed, payments elsewhere and waivers make it good.
- *   <li><b>Once.</b> A replacement for more than is open is not sent.
- *   <li><b>Rest.</b> An unstated refund of all the rest replaces all debts, if they are wholly open.
- *   <li><b>Guess.</b> Any other unstated refund after a failure is unclear, and only guessed at.
- *   <li><b>Ask.</b> Staff answer for each unclear refund. Until then, no stated replacement is sent.
+ *   <li><b>Debt.</b> A failed refund is owed until a refund that names it, a manual refund or a write-off settles it, once.
+ *   <li><b>Ask.</b> After a failure, staff are asked about every refund that names nothing. Until they answer, it counts as a new return.
+ *   <li><b>Wait.</b> Such a request is not sent before the answers, unless it is due under every answer.
  * </ol>
  */
 public final class RefundDebts {
@@ -101,9 +100,9 @@ public final class RefundDebts {
         return hasHistory() ? Math.max(0, paid - granted()) : 0;
     }
 
-    /** All new returns less waivers. */
+    /** All new returns and accepted excesses, less waivers. */
     long granted() {
-        return all().mapToLong(purpose -> own(purpose) - purpose.waived()).sum();
+        return all().mapToLong(purpose -> own(purpose) + purpose.accepted() - purpose.waived()).sum();
     }
 
     /** Negative if the debt was made good more than once. */
@@ -151,7 +150,22 @@ public final class RefundDebts {
         return Map.of(refundNo, part);
     }
 
-    // ---- rule 2: once ----
+    /**
+     * Staff accept this much more of an excess, which then reduces no later debt. An acceptance ends if the duplicate fails: the payer
+     * has then neither kept nor returned it.
+     */
+    public RefundDebts accepting(long more) {
+        RefundDebts paid = without(states().stream().filter(refund -> refund.money() == Money.UNCONFIRMED));
+        var changed = new ArrayList<RefundPurpose>();
+        long left = more;
+        for (RefundPurpose purpose : paid.all().toList()) {
+            long excess = (hasFailed(purpose) ? 0 : own(purpose)) - paid.open(purpose);
+            long accepted = Math.clamp(excess, 0, purpose.accepted() + left);
+            changed.add(purpose.withAccepted(accepted));
+            left -= Math.max(0, accepted - purpose.accepted());
+        }
+        return with(changed.stream());
+    }
 
     /** Whether others have made good what this pending refund is meant for. */
     public boolean isMadeGood(String refundNo) {
@@ -172,15 +186,16 @@ public final class RefundDebts {
     }
 
     public RefundDebts without(Collection<String> refundNos) {
-        return new RefundDebts(
-                balance,
-                states(),
-                purposes.values().stream()
-                        .filter(purpose -> !refundNos.contains(purpose.refundNo()))
-                        .toList());
+        var rest = new LinkedHashMap<>(purposes);
+        refundNos.forEach(rest::remove);
+        return new RefundDebts(balance, states(), rest.values());
     }
 
-    // ---- rules 3 and 4: the purpose of a new refund ----
+    private RefundDebts without(Stream<RefundState> some) {
+        return without(some.map(RefundState::refundNo).toList());
+    }
+
+    // ---- rule 2: ask ----
 
     public RefundDebts requested(RefundRequested event) {
         String refundNo = event.getRefundNo();
@@ -189,14 +204,19 @@ public final class RefundDebts {
         if (isRestored(refundNo, amount)) {
             return this;
         }
-        if (event.getReplaces() instanceof Map<String, Long> stated
-                && !(stated.isEmpty() && mayRepeatDashboard(amount))) {
-            if (stated.values().stream().anyMatch(part -> part < 1 || part > amount) || sum(stated) > amount) {
-                throw new ImpossibleTransition("a refund whose parts exceed its amount, or are below 1", event);
-            }
-            return with(Stream.of(RefundPurpose.of(refundNo, amount, origins(stated), Basis.STATED, byStaff)));
+        if (!(event.getReplaces() instanceof Map<String, Long> stated)) {
+            return unstated(refundNo, amount, byStaff);
         }
-        return unstated(refundNo, amount, byStaff);
+        if (stated.values().stream().anyMatch(part -> part < 1 || part > amount) || sum(stated) > amount) {
+            throw new ImpossibleTransition("a refund whose parts exceed its amount, or are below 1", event);
+        }
+        RefundPurpose purpose = RefundPurpose.of(refundNo, amount, origins(stated), Basis.STATED, byStaff);
+        return with(Stream.of(debts().anyMatch(debt -> mayNotKnow(purpose, debt)) ? purpose.asUnclear() : purpose));
+    }
+
+    /** A program need not know what staff have tried, nor an operator what was tried in the dashboard. */
+    private boolean mayNotKnow(RefundPurpose sender, RefundPurpose debt) {
+        return sender.byStaff() ? request(debt) == Request.NONE : debt.byStaff();
     }
 
     /**
@@ -213,18 +233,6 @@ public final class RefundDebts {
             return with(Stream.of(RefundPurpose.of(refundNo, amount, replaces, Basis.STATED, same.byStaff())));
         }
         return unstated(refundNo, amount, true);
-    }
-
-    /** A caller need not know that staff have tried the same return in the dashboard, so its "new return" is not trusted then. */
-    private boolean mayRepeatDashboard(long amount) {
-        RefundDebts certain =
-                without(payingOnAGuess().map(RefundPurpose::refundNo).toList());
-        return debts().anyMatch(
-                        debt -> request(debt) == Request.NONE && own(debt) == amount && certain.open(debt) >= amount);
-    }
-
-    private Stream<RefundPurpose> payingOnAGuess() {
-        return all().filter(purpose -> !hasFailed(purpose) && purpose.unclear() == purpose.amount());
     }
 
     /** A published purpose stands. */
@@ -248,106 +256,30 @@ public final class RefundDebts {
                 .map(RefundPurpose::asUnclear));
     }
 
-    /** Staff see a failure at the provider before Paysaga does, so an open request may be their retry, or repeat their dashboard refund. */
+    /** Staff see a failure at the provider before Paysaga does, so an open request may be their retry, or repeat their own refund. */
     public RefundDebts afterFailureAtProvider(String failed) {
-        boolean inDashboard = purposes.get(failed) instanceof RefundPurpose debt && request(debt) == Request.NONE;
         return reconsider(failed, purpose -> switch (request(purpose)) {
-            case UNSENT -> inDashboard || purpose.basis() == Basis.ASSUMED;
-            case SENT -> inDashboard;
+            case UNSENT -> mayNotKnow(purpose, known(failed)) || purpose.basis() == Basis.ASSUMED;
+            case SENT -> mayNotKnow(purpose, known(failed));
             case NONE, ENDED -> false;
         });
     }
 
+    /** Also after an answer, which did not concern this failure. */
     private RefundDebts reconsider(String failed, Predicate<RefundPurpose> mayRepeat) {
-        if (debts().noneMatch(debt -> debt.refundNo().equals(failed))) {
-            return this;
-        }
-        RefundDebts next = this;
-        for (RefundPurpose purpose : all().toList()) {
-            // Also after an answer, which did not concern this failure.
-            boolean takenForNew = purpose.unclear() == 0 && purpose.replaces().isEmpty();
-            if (takenForNew && purpose.waived() == 0 && !isVoid(purpose) && mayRepeat.test(purpose)) {
-                boolean mayBeRest = purpose.basis() != Basis.GUESSED && isNewest(purpose);
-                next = next.unstated(purpose.refundNo(), purpose.amount(), purpose.byStaff(), mayBeRest);
-            }
-        }
-        return next;
+        boolean isDebt = debts().anyMatch(debt -> debt.refundNo().equals(failed));
+        return with(all().filter(purpose -> isDebt && purpose.unclear() == 0 && purpose.waived() == 0)
+                .filter(purpose -> !isVoid(purpose) && mayRepeat.test(purpose))
+                .map(RefundPurpose::asUnclear));
     }
 
-    private boolean isNewest(RefundPurpose purpose) {
-        return all().noneMatch(other -> !hasFailed(other) && isAfter(other.refundNo(), purpose.refundNo()));
-    }
-
+    /** A refund of all that is left of the payment includes each debt, so it needs no question. */
     private RefundDebts unstated(String refundNo, long amount, boolean byStaff) {
-        return unstated(refundNo, amount, byStaff, true);
-    }
-
-    private RefundDebts unstated(String refundNo, long amount, boolean byStaff, boolean mayBeRest) {
         RefundDebts others = without(List.of(refundNo));
-        boolean certain = !others.hasHistory() || mayBeRest && others.isAllTheRest(amount);
-        Map<String, Long> replaces = certain ? others.spread(amount) : others.guess(amount, byStaff, false);
-        return others.with(Stream.of(
-                RefundPurpose.of(refundNo, amount, replaces, certain ? Basis.ASSUMED : Basis.GUESSED, byStaff)));
-    }
-
-    /**
-     * Guesses again for a request that is about to be sent, since the inquiry may have shown other refunds and failures.
-     *
-     * @param informed whether its alreadyReturned covers all money that has gone back. That says nothing about waivers
-     * @param unsent the refunds that cannot reach the payer before it
-     */
-    public RefundDebts beforeSending(String refundNo, boolean informed, Collection<String> unsent) {
-        RefundDebts others = without(unsent).without(List.of(refundNo)).withOpenDebtsTaken();
-        RefundDebts next = with(others.all());
-        if (!(purposes.get(refundNo) instanceof RefundPurpose purpose) || purpose.unclear() < purpose.amount()) {
-            return next;
-        }
-        Map<String, Long> guess = others.guess(purpose.amount(), purpose.byStaff(), informed);
-        return next.with(Stream.of(purpose.replacing(guess, purpose.unclear())));
-    }
-
-    /** A refund that was guessed to be a duplicate may instead have paid a debt that is open now. */
-    private RefundDebts withOpenDebtsTaken() {
-        RefundDebts next = this;
-        for (RefundPurpose paid : payingOnAGuess().toList()) {
-            if (!next.isMadeGood(paid.refundNo())) {
-                continue;
-            }
-            Map<String, Long> guess = next.guess(paid.amount(), true, false);
-            RefundDebts moved = next.with(Stream.of(paid.replacing(guess, paid.unclear())));
-            if (!guess.isEmpty() && !moved.isMadeGood(paid.refundNo())) {
-                next = moved;
-            }
-        }
-        return next;
-    }
-
-    private boolean isAllTheRest(long amount) {
-        return amount == balance.taken() - returning()
-                && question() == null
-                && debts().allMatch(debt -> open(debt) == own(debt));
-    }
-
-    private Map<String, Long> guess(long amount, boolean byStaff, boolean informed) {
-        List<RefundPurpose> equal = debts().filter(debt -> own(debt) == amount).toList();
-        List<RefundPurpose> open =
-                equal.stream().filter(debt -> open(debt) >= amount).toList();
-        Stream<RefundPurpose> repeated = equal.stream()
-                .filter(debt -> !open.contains(debt))
-                .filter(debt -> debt.waived() > 0 || !informed && (byStaff || staffMayHavePaid(debt)));
-        // The debt of an unclear refund is only a guess itself, so it comes last.
-        return Stream.of(open.stream().filter(debt -> debt.unclear() == 0), repeated, open.stream())
-                .flatMap(candidates -> candidates)
-                .findFirst()
-                .map(debt -> Map.of(debt.refundNo(), amount))
-                .orElse(Map.of());
-    }
-
-    /** A program knows of its own retries, so its next refund is a new return. It does not know what others have done. */
-    private boolean staffMayHavePaid(RefundPurpose debt) {
-        return all().filter(other -> !hasFailed(other) && !other.isUnstatedByProgram())
-                .anyMatch(other -> other.replaces().containsKey(debt.refundNo())
-                        || other.unclear() > 0 && other.amount() == own(debt));
+        boolean certain = !others.hasHistory()
+                || amount == balance.taken() - others.returning() && others.question() == null && others.isUntouched();
+        var purpose = RefundPurpose.of(refundNo, amount, certain ? others.spread(amount) : Map.of(), Basis.ASSUMED, byStaff);
+        return others.with(Stream.of(certain ? purpose : purpose.asUnclear()));
     }
 
     /**
@@ -372,8 +304,6 @@ public final class RefundDebts {
         return origins;
     }
 
-    // ---- rule 5: ask ----
-
     /** The refund that staff must answer for next; null if none is unclear. */
     public @Nullable RefundPurpose question() {
         return all().filter(purpose -> unclear(purpose) > 0).findFirst().orElse(null);
@@ -382,14 +312,6 @@ public final class RefundDebts {
     /** Nothing depends on the purpose of a void refund. */
     public long unclear(RefundPurpose purpose) {
         return balance.canceled() || isVoid(purpose) ? 0 : purpose.unclear();
-    }
-
-    /** An unclear refund may have made the debt good that this one names. */
-    public boolean mustWaitForAnswer(String refundNo) {
-        return purposes.get(refundNo) instanceof RefundPurpose purpose
-                && purpose.basis() == Basis.STATED
-                && !purpose.replaces().isEmpty()
-                && question() != null;
     }
 
     /** Staff say that what is unclear of the asked refund is a new return. */
@@ -431,9 +353,37 @@ public final class RefundDebts {
                 .map(retry -> retry.replacing(next.origins(retry.replaces()), retry.unclear())));
     }
 
-    /** The first answer drops the guess. */
+    /** Releases 0.6.0 and 0.7.0 stored a guess, which the first answer drops. */
     private static Map<String, Long> confirmed(RefundPurpose asked) {
         return asked.unclear() == asked.amount() ? Map.of() : asked.replaces();
+    }
+
+    // ---- rule 3: wait ----
+
+    /** Whether this request must not be sent before staff have answered. A new return that is trusted never waits. */
+    public boolean waits(String refundNo) {
+        RefundPurpose purpose = purposes.get(refundNo);
+        boolean mayRepeat = purpose != null && (purpose.basis() == Basis.GUESSED || !purpose.replaces().isEmpty());
+        if (!(mayRepeat && refunds.get(refundNo) instanceof RefundState state && state.isOpenRequest())) {
+            return false;
+        }
+        // Later requests cannot reach the payer first: they wait for this one.
+        RefundDebts before = without(states().stream()
+                .dropWhile(other -> !other.equals(state))
+                .skip(1)
+                .filter(other -> other.request() == Request.UNSENT));
+        return before.question() != null && !before.without(List.of(refundNo)).isUntouched();
+    }
+
+    /** The requests that wait, oldest first. */
+    public List<RefundState> waiting() {
+        return states().stream().filter(refund -> waits(refund.refundNo())).toList();
+    }
+
+    /** Whether each debt is wholly open, under every answer. Then a retry is due, and so is a new return. */
+    private boolean isUntouched() {
+        return debts().allMatch(debt -> open(debt) == own(debt))
+                && (question() == null || all().allMatch(this::hasFailed));
     }
 
     // ---- reading ----
@@ -453,7 +403,9 @@ public final class RefundDebts {
                         owed.getOrDefault(purpose.refundNo(), 0L),
                         purpose.basis().name(),
                         purpose.byStaff(),
-                        purpose.withheld()))
+                        purpose.withheld(),
+                        waits(purpose.refundNo()) ? Boolean.TRUE : null,
+                        purpose.accepted()))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain.debts;
 import dev.paysaga.events.RefundFacts;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -11,9 +12,10 @@ import java.util.TreeMap;
  * @param newReturn the part of its amount that repeats no other refund
  * @param replaces the other parts, by the number of the refund whose new return they repeat
  * @param waived the part of its debt that staff have written off
- * @param unclear the part of its amount for which all this is only a guess
+ * @param unclear the part of its amount about which staff have yet to answer
  * @param byStaff false if the merchant's program requested it
  * @param withheld whether it was not sent because it could have made a debt good twice
+ * @param accepted what was paid for it beyond its new return, as far as staff have accepted that
  */
 public record RefundPurpose(
         String refundNo,
@@ -23,7 +25,8 @@ public record RefundPurpose(
         long unclear,
         Basis basis,
         boolean byStaff,
-        boolean withheld) {
+        boolean withheld,
+        long accepted) {
 
     /** How the purpose is known. Stored and published by name. */
     public enum Basis {
@@ -41,8 +44,7 @@ public record RefundPurpose(
     }
 
     static RefundPurpose of(String refundNo, long amount, Map<String, Long> replaces, Basis basis, boolean byStaff) {
-        long unclear = basis == Basis.GUESSED ? amount : 0;
-        return new RefundPurpose(refundNo, amount - sum(replaces), replaces, 0, unclear, basis, byStaff, false);
+        return new RefundPurpose(refundNo, amount - sum(replaces), replaces, 0, 0, basis, byStaff, false, 0);
     }
 
     public static RefundPurpose of(RefundFacts facts) {
@@ -54,32 +56,34 @@ public record RefundPurpose(
                 facts.getUnclear(),
                 Basis.valueOf(facts.getBasis()),
                 facts.getByStaff(),
-                facts.getWithheld());
+                facts.getWithheld(),
+                Objects.requireNonNullElse(facts.getAccepted(), 0L));
     }
 
     public long amount() {
         return newReturn + sum(replaces);
     }
 
-    /** Whether the merchant's program sent it without saying what it replaces. */
-    boolean isUnstatedByProgram() {
-        return !byStaff && basis != Basis.STATED;
-    }
-
     RefundPurpose replacing(Map<String, Long> next, long stillUnclear) {
-        return new RefundPurpose(refundNo, amount() - sum(next), next, waived, stillUnclear, basis, byStaff, withheld);
+        return new RefundPurpose(refundNo, amount() - sum(next), next, waived, stillUnclear, basis, byStaff, withheld, accepted);
     }
 
     RefundPurpose waiving(long more) {
-        return new RefundPurpose(refundNo, newReturn, replaces, waived + more, unclear, basis, byStaff, withheld);
+        return new RefundPurpose(refundNo, newReturn, replaces, waived + more, unclear, basis, byStaff, withheld, accepted);
     }
 
+    /** Staff are asked about its new return, if it has one. What it names stands. */
     RefundPurpose asUnclear() {
-        return new RefundPurpose(refundNo, newReturn, replaces, waived, newReturn, Basis.GUESSED, byStaff, withheld);
+        Basis next = newReturn > 0 ? Basis.GUESSED : basis;
+        return new RefundPurpose(refundNo, newReturn, replaces, waived, newReturn, next, byStaff, withheld, accepted);
     }
 
     RefundPurpose asWithheld() {
-        return new RefundPurpose(refundNo, newReturn, replaces, waived, unclear, basis, byStaff, true);
+        return new RefundPurpose(refundNo, newReturn, replaces, waived, unclear, basis, byStaff, true, accepted);
+    }
+
+    RefundPurpose withAccepted(long next) {
+        return new RefundPurpose(refundNo, newReturn, replaces, waived, unclear, basis, byStaff, withheld, next);
     }
 
     static long sum(Map<String, Long> parts) {

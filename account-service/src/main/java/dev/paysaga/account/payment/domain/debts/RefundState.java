@@ -36,6 +36,11 @@ public record RefundState(
         ENDED
     }
 
+    /** Whether Paysaga may still send it. */
+    boolean isOpenRequest() {
+        return money == Money.UNCONFIRMED && (request == Request.UNSENT || request == Request.SENT);
+    }
+
     boolean hasFailed() {
         return money == Money.FAILED;
     }

@@ -40,10 +40,14 @@ public record RefundStory(RefundDebts debts, String currency) {
     public String question(RefundPurpose asked, String order) {
         String part =
                 asked.unclear() == asked.amount() ? "" : "The remaining " + format(asked.unclear()) + " of refund ";
-        return (part.isEmpty() ? "Refund " : part) + asked.refundNo() + " (" + format(asked.amount()) + ") of "
+        String waiting = debts.waiting().stream()
+                .map(refund -> refund.refundNo() + " (" + format(refund.amount()) + ")")
+                .collect(Collectors.joining(", "));
+        return (waiting.isEmpty() ? "" : "The payer is waiting: your answer decides whether to send " + waiting + ". ")
+                + (part.isEmpty() ? "Refund " : part) + asked.refundNo() + " (" + format(asked.amount()) + ") of "
                 + order
                 + " may repeat another refund, or be a new return. RETRY records that it repeats the refund that you give as"
-                + " refundNo; add an amount if only a part does. RETURN records that it is a new return. Neither sends money. If the payer then"
+                + " refundNo; add an amount if only a part does. RETURN records that it is a new return. If the payer then"
                 + " lacks money or has too much, another work order opens. " + refunds();
     }
 
