@@ -58,7 +58,7 @@ final class FailedRefundClient {
         // The price of an item is so low that the provider would accept every duplicate.
         boolean whole = random.nextInt(5) == 0;
         long price = whole ? paid : paid / 20;
-        refundNew(FIRST_ITEM, price);
+        refundNew(add(FIRST_ITEM, price, random.nextInt(3) == 0 ? Sender.OPERATOR : program, false));
         shop.await(orderId, order -> !order.text("status").equals("REFUNDING"));
         if (!failNewest() && failed().isEmpty()) {
             return; // its outcome is still unknown
@@ -74,7 +74,7 @@ final class FailedRefundClient {
                     if (!whole
                             && returns.attempts().stream()
                                     .noneMatch(other -> other.item().equals(SECOND_ITEM))) {
-                        refundNew(SECOND_ITEM, random.nextBoolean() ? price : price + 7);
+                        refundNew(add(SECOND_ITEM, random.nextBoolean() ? price : price + 7, program, false));
                     }
                 }
                 case OPERATOR_RETRIES -> retryAsOperator();
@@ -89,15 +89,18 @@ final class FailedRefundClient {
         }
     }
 
-    private void refundNew(String item, long price) {
-        request(
-                add(item, price, program, false),
-                program == Sender.SHOP_WITH_REPLACES ? Map.of("replaces", Map.of()) : Map.of());
+    private void refundNew(Attempt attempt) {
+        request(attempt, attempt.sender() == Sender.SHOP_WITHOUT_REPLACES ? Map.of() : Map.of("replaces", Map.of()));
     }
 
     private void retryInShop() {
         List<Attempt> failed = failed();
-        if (program == Sender.SHOP_WITHOUT_REPLACES) {
+        Attempt first = returns.attempts().getFirst();
+        if (failed.contains(first)
+                && returns.attempts().stream().noneMatch(own -> own.sender() == program && own.item().equals(FIRST_ITEM))) {
+            // Like the shop guide's code, it has no record of the refund that staff made.
+            refundNew(add(FIRST_ITEM, first.amount(), program, true));
+        } else if (program == Sender.SHOP_WITHOUT_REPLACES) {
             retryWithoutReplaces(failed);
         } else if (!failed.isEmpty()) {
             // It does not check for earlier retries, and two of its processes may handle the same failure.

@@ -1,5 +1,6 @@
 package dev.paysaga.stack.chaos.verdict;
 
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.sandbox.Books;
 import dev.paysaga.stack.chaos.clients.Returns;
 import dev.paysaga.stack.chaos.clients.Returns.Attempt;
@@ -54,21 +55,15 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
     }
 
     /**
-     * Whether an item was made good twice, other than in the cases under "Limits" in docs/integrate/failed-refunds.md. Paysaga cannot stop a retry in
-     * the dashboard, but it must stop what is requested or decided after one.
+     * Whether an item was made good twice. Paysaga cannot stop a retry in the dashboard, but it must stop what is requested or decided after one.
      */
     private boolean hasStoppableDuplicate() {
         Map<String, Long> prices = prices();
         var given = new HashMap<String, Long>();
         for (Returns.Entry entry : history.returns().entries()) {
-            Map<String, Long> parts = switch (entry) {
-                case Attempt attempt ->
-                    meetsEqualDebt(attempt) ? Map.of() : Map.of(attempt.item(), history.paid(attempt));
-                case Decision decision -> history.settled(decision);
-            };
             boolean stoppable =
                     !(entry instanceof Attempt attempt && attempt.retry() && attempt.sender() == Sender.DASHBOARD);
-            for (Map.Entry<String, Long> part : parts.entrySet()) {
+            for (Map.Entry<String, Long> part : given(entry).entrySet()) {
                 long total = given.merge(part.getKey(), part.getValue(), Long::sum);
                 if (stoppable && part.getValue() > 0 && total > prices.getOrDefault(part.getKey(), 0L)) {
                     return true;
@@ -78,22 +73,14 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
         return false;
     }
 
-    /** An unstated retry looks like that of another item with the same price, if a refund for that one has failed too. Paysaga must ask. */
-    private boolean meetsEqualDebt(Attempt attempt) {
-        return attempt.retry()
-                && attempt.sender() == Sender.SHOP_WITHOUT_REPLACES
-                && history.questions().findAny().isPresent()
-                && attempts().stream()
-                        .anyMatch(other -> !other.item().equals(attempt.item())
-                                && other.amount() == attempt.amount()
-                                && history.hasFailed(other));
-    }
-
-    /** A stopped refund for a returned item stays owed, which {@link #isBalanceShown} checks. Stopping it still needs a cause. */
+    /** A shop's only refund for an item is never withheld. Any other refund is stopped only for a cause, and its item stays owed. */
     private boolean mayBeStopped(Attempt attempt) {
         if (!prices().containsKey(attempt.item())) {
             // After a payment elsewhere, a request needs replaces or alreadyReturned. The response tells the shop so.
             return attempt.sender() == Sender.SHOP_WITHOUT_REPLACES && history.settled(Action.PAY_OUT) > 0;
+        }
+        if (attempt.sender() != Sender.OPERATOR && !attempt.retry() && history.wasWithheld(attempt)) {
+            return attempts().stream().anyMatch(other -> !other.retry() && !other.equals(attempt) && other.item().equals(attempt.item()));
         }
         return history.questions().findAny().isPresent()
                 || history.settled(Action.PAY_OUT) + history.settled(Action.WRITE_OFF) > 0
@@ -104,7 +91,7 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
 
     /** Whether the payer has got exactly what is due, or one work order shows the difference. Staff may have accepted a payer's debt. */
     private boolean isBalanceShown() {
-        long owed = due() - repaid() - CardAudit.sum(pages, Books.Entry::withdrawn);
+        long owed = due() + acceptedExcess() - repaid() - CardAudit.sum(pages, Books.Entry::withdrawn);
         List<WorkOrder> open = history.workOrders().stream()
                 .filter(workOrder -> workOrder.action() == null)
                 .toList();
@@ -116,6 +103,26 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
                         && history.workOrders().stream()
                                 .anyMatch(workOrder ->
                                         Action.WRITE_OFF.name().equals(workOrder.action()) && shows(workOrder, owed));
+    }
+
+    /** What staff have accepted, as far as items are still paid twice. It offsets no debt. */
+    private long acceptedExcess() {
+        long accepted = history.workOrders().stream()
+                .filter(workOrder -> workOrder.kind() == WorkOrderKind.REPAID_TWICE && Action.WRITE_OFF.name().equals(workOrder.action()))
+                .mapToLong(WorkOrder::amount)
+                .sum();
+        var excess = new HashMap<String, Long>();
+        prices().forEach((item, price) -> excess.put(item, -price));
+        history.returns().entries().forEach(entry -> given(entry).forEach((item, part) -> excess.merge(item, part, Long::sum)));
+        return canceled ? 0 : Math.min(accepted, CardAudit.sum(excess.values(), part -> Math.max(0, part)));
+    }
+
+    /** By item. */
+    private Map<String, Long> given(Returns.Entry entry) {
+        return switch (entry) {
+            case Attempt attempt -> Map.of(attempt.item(), history.paid(attempt));
+            case Decision decision -> history.settled(decision);
+        };
     }
 
     private boolean shows(WorkOrder workOrder, long owedToPayer) {

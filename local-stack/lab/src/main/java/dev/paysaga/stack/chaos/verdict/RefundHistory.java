@@ -75,6 +75,11 @@ record RefundHistory(
                 || requests.get(attempt.number()) instanceof Request request && STOPPED.contains(request.reason());
     }
 
+    /** Whether account-service has failed it as a duplicate. */
+    boolean wasWithheld(Attempt attempt) {
+        return requests.get(attempt.number()) instanceof Request request && request.reason().equals("REFUNDED_ELSEWHERE");
+    }
+
     private Stream<Books.Refund> made(Attempt attempt) {
         return made.stream().filter(refund -> number(refund).equals(attempt.number()));
     }

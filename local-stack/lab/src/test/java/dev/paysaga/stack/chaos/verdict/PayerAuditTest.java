@@ -47,20 +47,23 @@ class PayerAuditTest {
             shop a 300 failed, shop b 300 failed, shop a 300 paid, shop a 300 paid |                                            | payer-repaid-twice
             old a 300 failed, old b 400 paid                                       | REFUND_UNCLEAR 400                         | question-not-answered
             # A due refund is refused only for a cause, and then stays owed
-            old a 300 failed, WRITE_OFF a 300, old b 300 stopped                   | REFUND_UNCLEAR 300 RETURN, REFUND_OWED 300 |
-            old a 300 failed, WRITE_OFF a 300, old b 300 stopped                   | REFUND_UNCLEAR 300 RETURN                  | payer-balance-not-shown
+            old a 300 failed, WRITE_OFF a 300, old b 300 stopped                   | REFUND_UNCLEAR 300 RETURN, REFUND_OWED 300 | due-refund-refused
+            old a 300 failed, WRITE_OFF a 300, old b 300 stopped                   | REFUND_UNCLEAR 300 RETURN                  | due-refund-refused payer-balance-not-shown
+            old a 300 failed, WRITE_OFF a 300, old b 300 paid                      | REFUND_UNCLEAR 300 RETURN                  |
             old a 300 failed, PAY_OUT a 300, old b 400 refused                     |                                            |
             old a 300 failed, old b 400 refused                                    | REFUND_OWED 300                            | due-refund-refused
             shop a 300 failed, PAY_OUT a 300, shop b 400 refused                   |                                            | due-refund-refused
             shop a 300 failed, shop a 300 stopped, shop a 300 refused              | REFUND_OWED 300                            | due-refund-refused
-            # The duplicates that Paysaga cannot stop need REPAID_TWICE
+            # Only a duplicate in the dashboard is allowed, and it needs REPAID_TWICE
             shop a 300 failed, shop a 300 paid, dashboard a 300 paid               | REPAID_TWICE 300                           |
             shop a 300 failed, shop a 300 paid, dashboard a 300 paid               | REPAID_TWICE 300 WRITE_OFF                 |
             shop a 300 failed, shop a 300 paid, dashboard a 300 paid               |                                            | payer-balance-not-shown
             shop a 300 failed, shop a 300 paid, dashboard a 300 paid               | CHARGED_BACK 300                           | payer-balance-not-shown
             shop a 300 failed, dashboard a 300 paid, shop a 300 paid               | REPAID_TWICE 300                           | payer-repaid-twice
-            old a 300 failed, old b 300 failed, PAY_OUT a 300, old a 300 paid      | REFUND_UNCLEAR 300 RETRY                   |
-            old a 300 failed, old b 300 failed, PAY_OUT a 300, old a 300 paid      |                                            | payer-repaid-twice
+            old a 300 failed, old b 300 failed, PAY_OUT a 300, old a 300 paid      | REFUND_UNCLEAR 300 RETRY                   | payer-repaid-twice
+            shop a 300 failed, shop a 300 paid, dashboard a 300 paid, shop b 300 failed | REPAID_TWICE 300 WRITE_OFF            | payer-balance-not-shown
+            shop a 300 failed, shop a 300 paid, dashboard a 300 paid, shop b 300 failed | REPAID_TWICE 300 WRITE_OFF, REFUND_OWED 300 |
+            shop a 300 failed, shop a 300 paid, dashboard a 300 failed             | REPAID_TWICE 300 WRITE_OFF                 |
             old a 300 failed, old b 400 failed, PAY_OUT a 300, old a 300 paid      | REFUND_UNCLEAR 300 RETRY, REFUND_OWED 100  | payer-repaid-twice
             # Chargebacks and canceled orders
             shop a 300 paid, chargeback 1000                                       |                                            | payer-balance-not-shown
