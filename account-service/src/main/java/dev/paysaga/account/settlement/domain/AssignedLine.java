@@ -28,7 +28,10 @@ public record AssignedLine(UUID lineId, String text) {
         return occurrences(number, "").findAny().isPresent();
     }
 
-    /** Those of these references that its text names, in that order. XH-1-2 does not name XH-1. */
+    /**
+     * Those of these references that its text names, in that order. XH-1-2 does not name XH-1. Of A-12 and A1-2, the text "A-12" names
+     * only the first, while "a 12" names both.
+     */
     public List<String> named(Set<String> references) {
         record Hit(String reference, int start, int end) {
             boolean isPartOf(Hit other) {
@@ -39,11 +42,20 @@ public record AssignedLine(UUID lineId, String text) {
                 .flatMap(reference ->
                         occurrences(reference, "(?!-\\d)").map(found -> new Hit(reference, found.start(), found.end())))
                 .toList();
-        return hits.stream()
+        List<Hit> whole = hits.stream()
                 .filter(hit -> hits.stream().noneMatch(hit::isPartOf))
+                .toList();
+        String folded = Words.folded(text);
+        Set<String> exact = whole.stream()
+                .filter(hit -> folded.startsWith(Words.folded(hit.reference()), hit.start()))
+                .map(Hit::reference)
+                .collect(Collectors.toSet());
+        Set<List<String>> taken = exact.stream().map(AssignedLine::lettersAndDigits).collect(Collectors.toSet());
+        return whole.stream()
                 .sorted(Comparator.comparingInt(Hit::start).thenComparing(Hit::reference))
                 .map(Hit::reference)
                 .distinct()
+                .filter(reference -> exact.contains(reference) || !taken.contains(lettersAndDigits(reference)))
                 .toList();
     }
 
@@ -53,17 +65,21 @@ public record AssignedLine(UUID lineId, String text) {
     }
 
     private Stream<MatchResult> occurrences(String number, String lookahead) {
-        String characters = Words.folded(number)
-                .codePoints()
-                .filter(Character::isLetterOrDigit)
-                .mapToObj(Character::toString)
-                .collect(Collectors.joining(SEPARATORS));
+        String characters = String.join(SEPARATORS, lettersAndDigits(number));
         return characters.isEmpty()
                 ? Stream.empty()
                 : Pattern.compile("(?<![\\p{L}\\p{N}])(?:" + characters + "|" + Pattern.quote(Words.folded(number))
                                 + ")(?![\\p{L}\\p{N}])" + lookahead)
                         .matcher(Words.folded(text))
                         .results();
+    }
+
+    private static List<String> lettersAndDigits(String number) {
+        return Words.folded(number)
+                .codePoints()
+                .filter(Character::isLetterOrDigit)
+                .mapToObj(Character::toString)
+                .toList();
     }
 
     /**

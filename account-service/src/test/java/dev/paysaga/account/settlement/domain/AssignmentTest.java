@@ -187,6 +187,29 @@ class AssignmentTest {
         assertThat(assumed.basis() + " " + assumed.amounts()).isEqualTo(withoutShares);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # references       | text                  | note     | named
+            INV-1-01, INV-10-1 | Invoice INV-1-01.     |          | [INV-1-01]
+            INV-1-01, INV-10-1 | inv-10-1              |          | [INV-10-1]
+            INV-1-01, INV-10-1 | INV101 for INV-10-1   |          | [INV-10-1]
+            INV-1-01, INV-10-1 | inv 101               | INV-10-1 | [INV-10-1]
+            INV-1-01, INV-10-1 | INV-10-1 and INV-1-01 |          | [INV-10-1, INV-1-01]
+            INV-1-01, INV-10-1 | inv 101               |          | [INV-1-01, INV-10-1]
+            INV-1-01, INV-10-1 | INV 1 01              |          | [INV-1-01, INV-10-1]
+            INV-10-1           | INV-1-01              |          | [INV-10-1]
+            A-12, A1-2, A12    | A12                   |          | [A12]
+            A-12, A1-2, B-7    | b 7 and A1-2          |          | [B-7, A1-2]
+            A-12, A1-2, A-12-B | A-12-B and a 12       |          | [A-12-B, A-12, A1-2]
+            A-12, a-12         | A-12                  |          | [A-12, a-12]
+            A-12, A-12.        | A-12.                 |          | [A-12, A-12.]
+            """)
+    void an_exact_reference_rules_out_those_that_differ_only_in_punctuation(
+            String references, String text, @Nullable String note, String named) {
+        assertThat(new AssignedLine(LINE, text).withNote(note).named(Set.of(references.split(", ", -1))))
+                .hasToString(named);
+    }
+
     private static Invoice invoice(String reference, long price) {
         return new Invoice(OTHER, reference, price, "m/t", InvoiceState.PAYABLE, 0, 0);
     }
