@@ -370,6 +370,22 @@ class ReferencesIT extends OrderTestBase {
     }
 
     @Test
+    void marking_a_replaced_order_records_its_amount_and_closes_the_page_for_the_rest() throws Exception {
+        UUID whole = payable("T-1");
+        UUID rest = UUID.fromString(json(post("/v1/orders", CARD.formatted("T-2").replace("600", "300")))
+                .get("orderId")
+                .asString());
+        replaced(whole);
+        poll(page(rest));
+
+        UUID record = paidAnotherWay(whole);
+
+        assertThat(published(rest)).endsWith("PageClosureRequested");
+        replaced(rest);
+        assertThat(cancellation(record).getMark().getAmount()).isEqualTo(600);
+    }
+
+    @Test
     void removing_a_mark_frees_the_reference_and_a_repetition_spares_the_next_mark() throws Exception {
         UUID first = payable("T-1");
         assertThat(problem(removeMark(first))).isEqualTo("409 not-marked");

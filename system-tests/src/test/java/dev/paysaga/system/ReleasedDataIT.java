@@ -301,6 +301,10 @@ final class ReleasedDataIT {
                             "INV-109 TRANSFERRED 6000",
                             "INV-110 HELD 0",
                             "INV-111 PAID 2000");
+            assertThat(candidates(text).path("invoices"))
+                    .as("the price is not that of the order for the rest")
+                    .map(invoice -> values(invoice, "reference", "amount"))
+                    .contains("INV-111 6000");
         }
 
         /** No API shows gaps or positions, so this reads the migrated tables. */

@@ -67,8 +67,8 @@ class InvoiceApi {
                 sums.merchantId(),
                 sums.reference(),
                 sums.currency(),
-                sums.priced().map(InvoiceSums.Attempt::orderId).orElse(null),
-                sums.priced().map(InvoiceSums.Attempt::amount).orElse(null),
+                sums.orderToOpen().orElse(null),
+                sums.price().orElse(null),
                 sums.received(),
                 sums.difference().map(InvoiceDifference::cause).orElse(null),
                 sums.receipts());

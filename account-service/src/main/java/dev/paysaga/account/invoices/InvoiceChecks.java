@@ -68,7 +68,10 @@ public final class InvoiceChecks {
                 })));
     }
 
-    /** For a start: replicas of release 0.6.0 request no check for their payments, and may run a while longer. */
+    /**
+     * For a start: replicas of earlier releases may run a while longer. Those of 0.6.0 request no check for their payments, and those of
+     * 0.7.0 compare with the latest order.
+     */
     public void checkAllLater() {
         jdbc.sql("""
                 insert into invoice_checks (reference, due_at) select reference, now() + interval '1 hour'
@@ -110,7 +113,9 @@ public final class InvoiceChecks {
                                 row.getLong(4)),
                         row.getObject(5, UUID.class)))
                 .optional();
-        if (difference.equals(last.map(Reported::difference))) {
+        boolean unchanged = last.map(reported -> difference.filter(reported.difference()::sameAs).isPresent())
+                .orElse(difference.isEmpty());
+        if (unchanged) {
             return;
         }
         last.map(Reported::workOrderId)
@@ -131,7 +136,7 @@ public final class InvoiceChecks {
                 sums.merchantId(),
                 difference.describe(sums.reference(), sums.currency()));
         var subject = new Operations.Subject(
-                sums.priced().orElseThrow().orderId(),
+                sums.orderToOpen().orElseThrow(),
                 null,
                 sums.currency(),
                 difference.received(),

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Shuffles transfers, recalls, orders, marks and refunds for two references. {@code -Dpaysaga.sequences} sets how often. */
+/**
+ * Shuffles transfers, recalls, orders, marks and refunds for two references. The second extends the first, or differs from it only in
+ * punctuation. {@code -Dpaysaga.sequences} sets how often.
+ */
 class GeneratedInvoicesIT extends InvoiceTestBase {
 
     private static final int STEPS = 10;
@@ -27,10 +30,12 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
     private static final class Truth {
         final String reference;
         final long price;
+        final boolean ordersTheRest;
         final List<String> story = new ArrayList<>();
         long planned;
         long bank;
         long online;
+        long latestOrder;
         boolean transferred;
         boolean priced;
 
@@ -42,9 +47,10 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
 
         String accepted = "";
 
-        Truth(String reference, long price) {
+        Truth(String reference, long price, boolean ordersTheRest) {
             this.reference = reference;
             this.price = price;
+            this.ordersTheRest = ordersTheRest;
         }
 
         boolean isClosed() {
@@ -63,7 +69,8 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
         for (int seed = 0; seed < Integer.getInteger("paysaga.sequences", 60); seed++) {
             var random = new SplittableRandom(seed);
             String name = (seed % 4 == 0 ? "2027" : "XH-") + (10_000 + seed);
-            List<Truth> pair = List.of(new Truth(name, 6000), new Truth(name + "-2", 4000));
+            String second = seed % 3 == 1 ? name.replaceFirst(".$", "-$0") : name + "-2";
+            List<Truth> pair = List.of(new Truth(name, 6000, seed % 5 > 1), new Truth(second, 4000, seed % 5 > 1));
             for (int step = 0; step < STEPS; step++) {
                 steps.add(plan(random, pair));
             }
@@ -148,18 +155,20 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
 
     private void place(Truth invoice, boolean paid) {
         if (!invoice.isClosed()) {
-            UUID order = order(invoice.reference, invoice.price, paid);
+            boolean rest = invoice.ordersTheRest && invoice.priced && invoice.bank < invoice.price;
+            invoice.latestOrder = rest ? invoice.price - invoice.bank : invoice.price;
+            UUID order = order(invoice.reference, invoice.latestOrder, paid);
             invoice.priced = true;
             invoice.paidOrder = paid ? order : null;
-            invoice.online = paid ? invoice.price : 0;
+            invoice.online = paid ? invoice.latestOrder : 0;
             realMoney += invoice.online;
-            invoice.story.add(paid ? "pay" : "order");
+            invoice.story.add((paid ? "pay " : "order ") + invoice.latestOrder);
         }
     }
 
     private void toggleMark(Truth invoice) {
         if (invoice.mark instanceof UUID record) {
-            mark(record, invoice.reference, invoice.price, true);
+            mark(record, invoice.reference, invoice.latestOrder, true);
             invoice.mark = null;
             invoice.story.add("unmark");
         } else if (!invoice.isClosed()) {
@@ -167,7 +176,7 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
                 place(invoice, false);
             }
             UUID record = newOrder();
-            mark(record, invoice.reference, invoice.price, false);
+            mark(record, invoice.reference, invoice.latestOrder, false);
             invoice.mark = record;
             invoice.story.add("mark");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.account.invoices.domain.Shares;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.recovery.AccountRecovery;
+import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.recovery.LostHistory;
 import dev.paysaga.saga.recovery.PublishedEvent;
@@ -72,20 +73,73 @@ class SharesIT extends InvoiceTestBase {
     }
 
     @Test
-    void the_rest_of_an_invoice_is_accepted_and_so_are_its_sums_until_they_change() {
-        List<JsonNode> lines = suspend(List.of("2000 A-1", "4000 A-1", "-100 A-1"));
-        order("A-1", 6000, false);
+    void a_page_for_the_rest_changes_neither_the_price_nor_the_order_to_mark() {
+        List<JsonNode> lines = suspend(List.of("3000 A-1", "3000 Rest of A-1"));
+        UUID whole = order("A-1", 6000, false);
         assign(lines.get(0), "first");
+
+        order("A-1", 3000, false);
+
+        assertThat(reports("A-1")).isEmpty();
+        assertThat(received("A-1")).isEqualTo("3000 6000");
+
+        state(lines.get(1), Map.of("A-1", 3000L)).expectStatus().isOk();
+        assign(lines.get(1), "rest");
+        assertThat(reports("A-1")).map(Report::cause).containsExactly("STILL_PAYABLE");
+        assertThat(values(sums("A-1"), "orderId")).isEqualTo(whole.toString());
+
+        mark(newOrder(), "A-1", 6000, false);
+        assertThat(reports("A-1")).isEmpty();
+        assertThat(received("A-1")).isEqualTo("6000 6000");
+    }
+
+    @Test
+    void a_lowered_invoice_is_underpaid_and_its_sums_stay_accepted_until_they_change() {
+        List<JsonNode> lines = suspend(List.of("4000 A-1", "-100 A-1"));
+        order("A-1", 6000, false);
         order("A-1", 4000, false);
-        mark(newOrder(), "A-1", 4000, false);
-        assertThat(assign(lines.get(1), "rest")).isInstanceOf(WorkOrderResolved.class);
+        UUID mark = newOrder();
+        mark(mark, "A-1", 4000, false);
+        assertThat(assign(lines.get(0), "paid")).isInstanceOf(WorkOrderResolved.class);
+        assertThat(reports("A-1")).map(Report::cause).containsExactly("UNDERPAID");
+        assertThat(values(sums("A-1"), "price", "orderId")).isEqualTo("6000 " + mark);
 
         accept(reports("A-1").getFirst());
-        state(lines.get(0), Map.of("A-1", 2000L)).expectStatus().isOk();
+        state(lines.get(0), Map.of("A-1", 4000L)).expectStatus().isOk();
         assertThat(reports("A-1")).isEmpty();
 
-        assign(lines.get(2), "recall");
-        assertThat(reports("A-1")).map(Report::received).containsExactly(5900L);
+        assign(lines.get(1), "recall");
+        assertThat(reports("A-1")).map(Report::received).containsExactly(3900L);
+    }
+
+    @Test
+    void a_rest_that_was_paid_online_stays_accepted_if_release_0_7_0_stored_it_as_the_price() {
+        order("A-1", 6000, false);
+        assign(suspend(List.of("2000 A-1")).getFirst(), "first");
+        UUID rest = order("A-1", 4000, true);
+        assertThat(reports("A-1")).map(Report::cause).containsExactly("ALSO_PAID_ONLINE");
+        assertThat(values(sums("A-1"), "price", "orderId")).isEqualTo("6000 " + rest);
+        accept(reports("A-1").getFirst());
+
+        jdbc.sql("update invoice_differences set price = 4000 where merchant_id = ?")
+                .param(merchant)
+                .update();
+        jdbc.sql("insert into invoice_checks (reference) values ('A-1')").update();
+
+        assertThat(reports("A-1")).isEmpty();
+    }
+
+    @Test
+    void a_paid_invoice_does_not_refuse_the_line_of_one_that_differs_in_punctuation() {
+        order("INV-10-1", 6000, true);
+        mark(newOrder(), "INV-1-01", 6000, false);
+        List<JsonNode> lines = suspend(List.of("6000 inv 101", "6000 Invoice INV-1-01"));
+
+        assertThat(assign(lines.get(0), "paid")).isInstanceOf(WorkOrderOpened.class);
+        assertThat(assign(lines.get(1), "paid")).isInstanceOf(WorkOrderResolved.class);
+
+        assertThat(received("INV-1-01")).isEqualTo("6000 6000");
+        assertThat(reports("INV-10-1")).isEmpty();
     }
 
     @Test
@@ -171,13 +225,14 @@ class SharesIT extends InvoiceTestBase {
     }
 
     private String received(String reference) {
-        return values(
-                row(
-                        json(post(OPS, "/v1/invoice-searches", "{'references': ['" + reference + "']}"))
-                                .path("invoices"),
-                        "merchantId",
-                        merchant),
-                "received",
-                "price");
+        return values(sums(reference), "received", "price");
+    }
+
+    private JsonNode sums(String reference) {
+        return row(
+                json(post(OPS, "/v1/invoice-searches", "{'references': ['" + reference + "']}"))
+                        .path("invoices"),
+                "merchantId",
+                merchant);
     }
 }

@@ -9,6 +9,7 @@ import dev.paysaga.console.page.Pages;
 import dev.paysaga.saga.web.Problem;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -39,7 +40,21 @@ public class OtherPaymentPages {
     }
 
     public record Content(
-            UUID id, OrderItem order, @Nullable List<Receipts.Invoice> received) {}
+            UUID id, OrderItem order, @Nullable List<Receipts.Invoice> received) {
+
+        /** The order to mark instead, if this one is for less than the invoice's price; null otherwise. */
+        public @Nullable UUID largerOrder() {
+            return Stream.ofNullable(received)
+                    .flatMap(List::stream)
+                    .filter(invoice -> invoice.currency().equals(order.currency())
+                            && invoice.price() instanceof Long price
+                            && price > order.order().amount())
+                    .findAny()
+                    .map(Receipts.Invoice::orderId)
+                    .filter(other -> !other.equals(id))
+                    .orElse(null);
+        }
+    }
 
     @GetMapping
     View form(@PathVariable UUID id) {

@@ -52,6 +52,23 @@ class StoredOrdersIT extends LedgerServer {
         StubOrders.clear();
     }
 
+    @Test
+    void the_mark_of_an_order_for_the_rest_leads_to_the_order_for_the_whole_invoice() throws Exception {
+        String unpaid = """
+                "reference": "INV-1", "status": "CANCELED", "state": 51, "reason": "REPLACED", "paymentCaptured": false, "amount":""";
+        UUID whole = StubOrders.add("T-1", unpaid + 6000);
+        UUID rest = StubOrders.add("T-2", unpaid + 3000);
+        StubOrders.INVOICES.add("""
+                {"merchantId": "acme", "reference": "INV-1", "currency": "EUR", "orderId": "%s", "price": 6000, "received": 3000,
+                 "shares": []}""".formatted(whole));
+
+        assertThat(browser.get("/orders/" + rest + "/paid-another-way").body())
+                .contains("30.00 of 60.00 EUR received", "less than the price", whole + "/paid-another-way", FORM);
+        assertThat(browser.get("/orders/" + whole + "/paid-another-way").body())
+                .contains(FORM)
+                .doesNotContain("less than the price");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

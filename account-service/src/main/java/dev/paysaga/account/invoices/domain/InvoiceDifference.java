@@ -17,6 +17,14 @@ public record InvoiceDifference(Cause cause, long received, long price, long onl
         STILL_PAYABLE
     }
 
+    /** The price does not decide {@link Cause#ALSO_PAID_ONLINE}, and release 0.7.0 stored the latest order's amount as the price. */
+    public boolean sameAs(InvoiceDifference other) {
+        return cause == other.cause
+                && received == other.received
+                && online == other.online
+                && (price == other.price || cause == Cause.ALSO_PAID_ONLINE);
+    }
+
     /** Recommends no repayment: only the shop knows the invoice's total. */
     public String describe(String reference, String currency) {
         return reference + ": " + Amounts.format(received, currency) + " of " + Amounts.format(price, currency)

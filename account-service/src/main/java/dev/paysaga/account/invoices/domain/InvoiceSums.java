@@ -2,9 +2,11 @@ package dev.paysaga.account.invoices.domain;
 
 import dev.paysaga.account.invoices.domain.InvoiceDifference.Cause;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +33,30 @@ public record InvoiceSums(
         return receipts.stream().mapToLong(Receipt::amount).sum();
     }
 
-    /** The order whose amount is the price; empty if none is known. */
-    public Optional<Attempt> priced() {
-        return Optional.ofNullable(mark).or(() -> orders.stream().findFirst());
+    /**
+     * The amount of the largest order, which can be the mark. A smaller one may be for only the rest of the invoice.
+     *
+     * @return empty if there is neither an order nor a mark
+     */
+    public Optional<Long> price() {
+        return Stream.concat(orders.stream(), Stream.ofNullable(mark))
+                .map(Attempt::amount)
+                .max(Comparator.naturalOrder());
+    }
+
+    /** The order that was paid online, or else the newest of the largest orders. A mark copies its order, so that is the one to mark. */
+    public Optional<UUID> mainOrder() {
+        return orders.stream()
+                .filter(order -> order.state() == InvoiceState.PAID || order.state() == InvoiceState.REFUNDED)
+                .findFirst()
+                .or(() -> orders.stream().max(Comparator.comparingLong(Attempt::amount)))
+                .or(() -> Optional.ofNullable(mark))
+                .map(Attempt::orderId);
+    }
+
+    /** Where staff resolve a difference. Only the mark's own page can remove the mark. */
+    public Optional<UUID> orderToOpen() {
+        return Optional.ofNullable(mark).map(Attempt::orderId).or(this::mainOrder);
     }
 
     /** Depends only on the current sums, so the order of events cannot matter. */
@@ -45,8 +68,8 @@ public record InvoiceSums(
                 .filter(order -> order.state() == InvoiceState.PAID)
                 .mapToLong(order -> order.amount() - order.returned())
                 .sum();
-        return priced().flatMap(order -> Optional.ofNullable(cause(received(), order.amount()))
-                .map(cause -> new InvoiceDifference(cause, received(), order.amount(), online)));
+        return price().flatMap(price -> Optional.ofNullable(cause(received(), price))
+                .map(cause -> new InvoiceDifference(cause, received(), price, online)));
     }
 
     private @Nullable Cause cause(long received, long price) {

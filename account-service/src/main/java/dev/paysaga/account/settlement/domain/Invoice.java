@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A reference that a bank line names, with its latest order.
+ * A reference that a bank line names.
  *
+ * @param orderId its {@link InvoiceSums#mainOrder}
+ * @param amount its {@link InvoiceSums#price}
  * @param account the merchant's
  * @param transferred the sum of its shares without doubtful credits, and at least 0
  * @param received the sum of all its shares
@@ -33,17 +35,15 @@ public record Invoice(
                         .filter(receipt -> receipt.amount() < 0 || receipt.basis() != Shares.Basis.DOUBTFUL)
                         .mapToLong(InvoiceSums.Receipt::amount)
                         .sum());
-        return sums.orders().stream().findFirst().or(sums::priced).map(latest -> {
-            // The latest order may be for only the rest of the invoice.
-            long total = sums.orders().stream()
-                    .mapToLong(InvoiceSums.Attempt::amount)
-                    .reduce(latest.amount(), Math::max);
-            InvoiceState state = latest.state().withHold(sums.mark() != null);
-            boolean overpaid = line > 0 && !state.takesMoney() && Math.min(line, total) > total - transferred;
+        InvoiceState state = sums.orders().isEmpty()
+                ? InvoiceState.HELD
+                : sums.orders().getFirst().state().withHold(sums.mark() != null);
+        return sums.price().map(price -> {
+            boolean overpaid = line > 0 && !state.takesMoney() && Math.min(line, price) > price - transferred;
             return new Invoice(
-                    latest.orderId(),
+                    sums.mainOrder().orElseThrow(),
                     sums.reference(),
-                    latest.amount(),
+                    price,
                     account,
                     overpaid ? InvoiceState.TRANSFERRED : state,
                     transferred,
