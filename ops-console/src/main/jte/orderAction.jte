@@ -52,10 +52,11 @@
 </fieldset>
 @endif
 <p><label>Amount <input name="amount" required autocomplete="off" inputmode="decimal" value="${page.amount()}"></label></p>
+@for(var note : order.restockNotes())<p>${note}</p>@endfor
 !{var products = order.restockable();}
 @for(int i = 0; i < products.size(); i++)
 @if(products.get(i).quantity() > 0)
-<p><label>Restock ${products.get(i).sku()} <span class="more">up to ${products.get(i).quantity()}, once the refund is completed</span> <input name="restock-${i}" autocomplete="off" inputmode="numeric" placeholder="0" value="${page.restock().get("restock-" + i)}"></label></p>
+<p><label>Restock ${products.get(i).sku()} <span class="more">up to ${products.get(i).quantity()}, once the refund has completed or failed</span> <input name="restock-${i}" autocomplete="off" inputmode="numeric" placeholder="0" value="${page.restock().get("restock-" + i)}"></label></p>
 @endif
 @endfor
 @endif

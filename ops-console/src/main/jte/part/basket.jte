@@ -34,7 +34,7 @@
 <td data-label="Number">${refund.refundNo()}</td>
 <td class="number" data-label="Amount">${Amounts.format(refund.amount(), currency)}</td>
 <td data-label="State">${Text.refundState(refund.state())} <span class="more">${refund.failure() == null ? null : Text.words(refund.failure())}</span>@template.part.refundPurpose(item = item, purpose = item.purpose(refund))</td>
-<td data-label="Restock">${OrderRows.Units.text(refund.restock())}</td>
+<td data-label="Restock">${OrderRows.Units.text(refund.restock())}@if(item.restockOutcome(refund) != null) <span class="more">${item.restockOutcome(refund)}</span>@endif</td>
 </tr>
 @endfor
 @for(var unlisted : item.unlistedRefunds().entrySet())

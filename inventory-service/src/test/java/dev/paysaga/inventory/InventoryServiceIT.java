@@ -8,6 +8,8 @@ import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderRefundFailed;
+import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.RefundCompleted;
@@ -85,6 +87,30 @@ class InventoryServiceIT {
         awaitAnnounced("StockReserved", "StockCommitted", "StockRestocked");
 
         assertThat(shelf("tea")).isEqualTo("4/0");
+    }
+
+    @Test
+    void the_units_that_order_service_decides_are_restocked_once_per_refund() {
+        List<RestockLine> tea = List.of(new RestockLine("tea", 1L));
+        receive("tea", 5);
+        publish(placed(3));
+        publish(new OrderConfirmed(order, merchant));
+        awaitAnnounced("StockReserved", "StockCommitted");
+        publish(new RefundCompleted(order, merchant, "late", "EUR", 100L, tea));
+        awaitAnnounced("StockReserved", "StockCommitted", "StockRestocked");
+
+        for (String refundNo : List.of("late", "early")) {
+            var failed = new OrderRefundFailed(order, merchant, "T-1", refundNo, "EUR", 100L, "PROVIDER_REFUSED", null);
+            failed.setRestocked(tea);
+            publish(failed);
+        }
+        publish(new OrderRefunded(order, merchant, "T-1", "ordinary", "EUR", 100L, 100L, null));
+        var held = new OrderRefunded(order, merchant, "T-1", "held", "EUR", 100L, 200L, null);
+        held.setRestocked(tea);
+        publish(held);
+        awaitAnnounced("StockReserved", "StockCommitted", "StockRestocked", "StockRestocked", "StockRestocked");
+
+        assertThat(shelf("tea")).isEqualTo("5/0");
     }
 
     @Test

@@ -140,8 +140,10 @@ class CardOrdersIT extends OrderTestBase {
         assertThat(json(get(path + "/refunds/R-1")).get("providerReason").asString())
                 .isEqualTo("lost_card");
         assertThat(state(id)).isEqualTo(40);
-        assertThat(problem(post(path + "/refunds", refund("R-2", 1_263, "tea"))))
-                .isEqualTo("422 restock-exceeds-committed");
+        assertThat(post(path + "/refunds", refund("R-2", 1_263, "tea")).statusCode()).isEqualTo(202);
+        poll(new RefundCompleted(id, merchant, "R-2", "EUR", 1_263L, List.of()));
+        assertThat(json(get(path + "/refunds/R-1")).get("restocked")).hasToString("[{\"sku\":\"tea\",\"quantity\":1}]");
+        assertThat(json(get(path + "/refunds/R-2")).get("restocked")).hasToString("[]");
 
         JsonNode statement = json(send(
                 "GET",
@@ -152,6 +154,7 @@ class CardOrdersIT extends OrderTestBase {
         assertThat(statement.at("/orders/0/confirmedLines/0/quantity").asInt()).isOne();
         assertThat(statement.at("/orders/0/payment/capture").asString()).isEqualTo("MANUAL");
         assertThat(statement.at("/refunds/0/reversed").asBoolean()).isTrue();
+        assertThat(statement.at("/refunds/0/restocked/0/quantity").asInt()).isOne();
     }
 
     @Test

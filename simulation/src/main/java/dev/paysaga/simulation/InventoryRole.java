@@ -1,5 +1,7 @@
 package dev.paysaga.simulation;
 
+import dev.paysaga.events.OrderRefundFailed;
+import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.explorer.Step;
 import dev.paysaga.inventory.domain.Decision;
 import dev.paysaga.inventory.domain.Reactions;
@@ -32,6 +34,16 @@ final class InventoryRole extends ServiceRole {
     @Override
     public Object shared() {
         return new Shelves(Map.of(SampleData.TEA, new Shelf(SampleData.TEA, units, 0)));
+    }
+
+    /** The outcome of a refund without units changes nothing in any state. */
+    @Override
+    public boolean ignores(Object event) {
+        return switch (event) {
+            case OrderRefunded e -> e.getRestocked() == null;
+            case OrderRefundFailed e -> e.getRestocked() == null;
+            default -> super.ignores(event);
+        };
     }
 
     @Override

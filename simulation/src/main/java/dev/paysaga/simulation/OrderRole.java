@@ -248,7 +248,8 @@ final class OrderRole extends ServiceRole {
                         refund.providerReason(),
                         refund.reported(),
                         refund.mostReturned(),
-                        refund.byOperator()))
+                        refund.byOperator(),
+refund.decidedUnits()))
                 .toList();
         return new Order(
                 order.orderId(),

@@ -230,11 +230,16 @@ public final class PaymentInvariants {
 
     private static @Nullable String restocked(Saga saga) {
         long requested = saga.refunds().stream()
-                .filter(refund -> refund.status() == RefundStatus.COMPLETED || refund.reversed())
-                .flatMap(refund -> refund.terms().restock().stream())
+                .flatMap(refund -> refund.restocked().stream())
                 .filter(line -> line.getSku().equals(SampleData.TEA))
                 .mapToLong(RestockLine::getQuantity)
                 .sum();
+        boolean returned = saga.refunds().stream()
+                .filter(refund -> !refund.status().isOpen() && !"REFUNDED_ELSEWHERE".equals(refund.failure()) && !"REFUND_EXCEEDS_CAPTURED".equals(refund.failure()))
+                .anyMatch(refund -> !refund.terms().restock().isEmpty());
+        if (returned && requested == 0) {
+            return "a unit came back, and no refund has restocked it";
+        }
         // Order and inventory each consume RefundCompleted, so either can be behind.
         return requested == saga.unitsRestocked() || saga.lacksEvent()
                 ? null

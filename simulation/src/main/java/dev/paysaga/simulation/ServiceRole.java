@@ -49,7 +49,7 @@ abstract class ServiceRole implements Participant {
     }
 
     @Override
-    public final boolean ignores(Object event) {
+    public boolean ignores(Object event) {
         return !handlers.received().contains(event.getClass());
     }
 

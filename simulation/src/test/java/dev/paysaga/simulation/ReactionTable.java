@@ -164,6 +164,8 @@ final class ReactionTable {
             never("order", "operator resends the requests", "UNSEEN", STORED_FIRST),
             never("inventory", "OrderCanceled", "COMMITTED", ONLY_TO_CANCELED),
             never("inventory", "OrderConfirmed", "UNSEEN, RELEASED, REJECTED, REFUSED", CONFIRMED_LAST),
+            never("inventory", "OrderRefundFailed", "UNSEEN, RESERVED, RELEASED, REJECTED, REFUSED", PAID_IS_BOTH),
+            never("inventory", "OrderRefunded", "UNSEEN, RESERVED, RELEASED, REJECTED, REFUSED", PAID_IS_BOTH),
             never("inventory", "PaymentDeclined", "UNSEEN, COMMITTED, REJECTED, REFUSED", DECLINED_IS_RESERVED),
             never("inventory", "RefundCompleted", "UNSEEN, RESERVED, RELEASED, REJECTED, REFUSED", PAID_IS_BOTH),
             never("account", "OrderCanceled", "CAPTURED, REFUNDING, REFUNDED", ONLY_TO_CANCELED),

@@ -8,8 +8,11 @@ import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderRefundFailed;
+import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.RefundCompleted;
+import dev.paysaga.events.RestockLine;
 import dev.paysaga.events.StockCommitted;
 import dev.paysaga.events.StockRejected;
 import dev.paysaga.events.StockReleased;
@@ -20,6 +23,7 @@ import dev.paysaga.saga.ImpossibleTransition;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All decisions of inventory about an order. Pure: no clock, no generated ids, no database.
@@ -56,6 +60,9 @@ import org.apache.avro.specific.SpecificRecord;
  *       returned yet. More is impossible, because order-service refuses such a refund. A refund without lines to restock, or
  *       with a known refund number, changes nothing.
  * </ol>
+ *
+ * <p>Order-service decides the units of failed refunds and of possible retries. OrderRefundFailed and OrderRefunded with such units are
+ * handled like RefundCompleted. Without units, they change nothing in any state.
  */
 public final class Reactions {
 
@@ -65,7 +72,9 @@ public final class Reactions {
             .on(OrderConfirmed.class, (e, now) -> on(e, now.reservation(), now.shelves()))
             .on(OrderCanceled.class, (e, now) -> on(e, now.reservation(), now.shelves()))
             .on(PaymentDeclined.class, (e, now) -> on(e, now.reservation(), now.shelves()))
-            .on(RefundCompleted.class, (e, now) -> on(e, now.reservation(), now.restocks(), now.shelves()));
+            .on(RefundCompleted.class, (e, now) -> on(e, now.reservation(), now.restocks(), now.shelves()))
+            .on(OrderRefunded.class, (e, now) -> decidedByOrder(e, e.getRefundNo(), e.getRestocked(), now))
+            .on(OrderRefundFailed.class, (e, now) -> decidedByOrder(e, e.getRefundNo(), e.getRestocked(), now));
 
     /** What a decision about one order reads. */
     public record State(Reservation reservation, Restocks restocks, Shelves shelves) {}
@@ -125,12 +134,22 @@ public final class Reactions {
      * @throws ImpossibleTransition unless the order has committed at least that many units that were not returned yet
      */
     public static Decision on(RefundCompleted refunded, Reservation now, Restocks before, Shelves shelves) {
-        return switch (now.status()) {
+        return restockOnce(refunded, refunded.getRefundNo(), refunded.getRestock(), new State(now, before, shelves));
+    }
+
+    private static Decision decidedByOrder(SpecificRecord event, String refundNo, @Nullable List<RestockLine> lines, State now) {
+        return lines == null || lines.isEmpty()
+                ? Decision.nothing(now.reservation(), now.shelves())
+                : restockOnce(event, refundNo, lines, now);
+    }
+
+    private static Decision restockOnce(SpecificRecord event, String refundNo, List<RestockLine> lines, State now) {
+        return switch (now.reservation().status()) {
             case COMMITTED ->
-                refunded.getRestock().isEmpty() || before.contain(refunded.getRefundNo())
-                        ? Decision.nothing(now, shelves)
-                        : restock(refunded, now, before, shelves);
-            case UNSEEN, RESERVED, RELEASED, REJECTED, REFUSED -> throw impossible(refunded, now);
+                lines.isEmpty() || now.restocks().contain(refundNo)
+                        ? Decision.nothing(now.reservation(), now.shelves())
+                        : restock(event, refundNo, lines, now);
+            case UNSEEN, RESERVED, RELEASED, REJECTED, REFUSED -> throw impossible(event, now.reservation());
         };
     }
 
@@ -169,17 +188,18 @@ public final class Reactions {
                 now.release(why), shelves.changed(now.units(), Shelf::release), released(now, Outcome.RELEASED, why));
     }
 
-    private static Decision restock(RefundCompleted refunded, Reservation now, Restocks before, Shelves shelves) {
-        Units back = Units.returned(refunded.getRestock()).resolved(now.units().bySku()::containsKey);
-        if (!before.allow(back, now.units())) {
-            throw impossible(refunded, now);
+    private static Decision restock(SpecificRecord event, String refundNo, List<RestockLine> lines, State state) {
+        Reservation now = state.reservation();
+        Units back = Units.returned(lines).resolved(now.units().bySku()::containsKey);
+        if (!state.restocks().allow(back, now.units())) {
+            throw impossible(event, now);
         }
         return new Decision(
                 now,
-                shelves.changed(back, Shelf::restock),
-                Optional.of(new Restock(refunded.getRefundNo(), back)),
+                state.shelves().changed(back, Shelf::restock),
+                Optional.of(new Restock(refundNo, back)),
                 List.of(new StockRestocked(
-                        now.orderId(), now.merchantId(), refunded.getRefundNo(), refunded.getRestock())));
+                        now.orderId(), now.merchantId(), refundNo, lines)));
     }
 
     private static Outcome outcomeOfFirstCancel(Reservation released) {

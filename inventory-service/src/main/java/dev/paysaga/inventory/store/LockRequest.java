@@ -3,10 +3,13 @@ package dev.paysaga.inventory.store;
 import dev.paysaga.events.LineKind;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderRefundFailed;
+import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RestockLine;
 import dev.paysaga.saga.Names;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -22,16 +25,21 @@ import org.apache.avro.specific.SpecificRecord;
 public record LockRequest(UUID orderId, String merchantId, Set<String> skus, boolean restocks) {
 
     public static LockRequest of(SpecificRecord event) {
+        List<RestockLine> returned = switch (event) {
+            case RefundCompleted e -> e.getRestock();
+            case OrderRefunded e -> e.getRestocked();
+            case OrderRefundFailed e -> e.getRestocked();
+            default -> null;
+        };
         Stream<String> skus = switch (event) {
             case OrderPlaced e ->
                 e.getLines().stream().filter(LineKind.STOCKED::matches).map(OrderLine::getSku);
-            case RefundCompleted e -> e.getRestock().stream().map(RestockLine::getSku);
-            default -> Stream.empty();
+            default -> returned == null ? Stream.empty() : returned.stream().map(RestockLine::getSku);
         };
         return new LockRequest(
                 PaymentSaga.orderId(event),
                 PaymentSaga.merchantId(event),
                 skus.flatMap(sku -> Names.spellings(sku).stream()).collect(Collectors.toSet()),
-                event instanceof RefundCompleted);
+                returned != null);
     }
 }

@@ -7,6 +7,7 @@ import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RestockLine;
@@ -221,6 +222,28 @@ class ReactionsTest {
         assertThat(Reactions.on(placed, unseen(), shelves("5/0")).events())
                 .containsExactly(
                         new StockReserved(ORDER, MERCHANT, "wallet-1", "EUR", 600L, placed.getLines(), null, "T-1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # status  | refund | teas | shelf afterwards
+            COMMITTED | R2     | 1    | 5/0
+            COMMITTED | R1     | 1    | 4/0
+            COMMITTED | R2     | 0    | 4/0
+            COMMITTED | R2     | 2    | impossible
+            UNSEEN    | R2     | 0    | 4/0
+            UNSEEN    | R2     | 1    | impossible
+            """)
+    void a_failed_refund_restocks_like_a_completed_one(String status, String refundNo, long teas, String after) {
+        var failed = new OrderRefundFailed(ORDER, MERCHANT, "T-1", refundNo, "EUR", 300L, "PROVIDER_REFUSED", null);
+        failed.setRestocked(teas == 0 ? List.of() : List.of(new RestockLine("tea", teas)));
+        var now = new Reactions.State(reservation(status), oneTeaReturnedByR1(reservation(status)), shelves("4/0"));
+
+        if (after.equals("impossible")) {
+            assertThatThrownBy(() -> Reactions.HANDLERS.decide(failed, now)).isInstanceOf(ImpossibleTransition.class);
+        } else {
+            assertThat(Reactions.HANDLERS.decide(failed, now).shelves()).isEqualTo(shelves(after));
+        }
     }
 
     @Test

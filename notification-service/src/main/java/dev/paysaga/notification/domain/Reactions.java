@@ -137,6 +137,9 @@ public final class Reactions {
         data.put("reason", failed.getReason());
         putIfKnown(data, "providerReason", failed.getProviderReason());
         putIfKnown(data, "refundedAmount", failed.getRefundedAmount());
+        if (failed.getRestocked() != null) {
+            data.put("restocked", failed.getRestocked().stream().map(WebhookEvent::plain).toList());
+        }
         return new Notification(
                 failed.getMerchantId(),
                 failed.getOrderId(),

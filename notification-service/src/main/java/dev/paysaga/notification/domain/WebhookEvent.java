@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * order.paid            status, currency, amount; for cards atRisk, reviewStatus
  * order.closed          status, reason; with ALREADY_PAID paidOrderId
  * order.refunded        status, refundNo, currency, amount, refundedAmount
- * order.refund_failed   status, refundNo, currency, amount, reason; for cards refundedAmount, providerReason
+ * order.refund_failed   status, refundNo, currency, amount, reason, restocked; for cards refundedAmount, providerReason
  * order.processing      status, currency, amount
  * order.authorized      status, currency, amount, captureBefore, atRisk, reviewStatus
  * order.capture_failed  status, captureNo, currency, amount, reason
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * @param subject the order, or the parked event; webhooks with one subject are sent in order
- * @param data text, whole numbers, booleans, nulls and the metadata, in the order in which they are written
+ * @param data text, whole numbers, booleans, nulls, restocked units and the metadata, in the order in which they are written
  */
 public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Map<String, @Nullable Object> data)
         implements Notice {
@@ -81,6 +82,9 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
                 putStatus(data, total == null ? before.status() : before.statusAfter(total));
                 data.put("refundNo", notification.reference());
                 copy(notification, data, "currency", "amount", "reason", "providerReason", "refundedAmount");
+                if (notification.data().get("restocked") instanceof List<?> units) {
+                    data.put("restocked", units.stream().map(WebhookEvent::plain).toList());
+                }
             }
             case OrderProcessing -> {
                 data.put("status", "PROCESSING");

@@ -14,9 +14,11 @@ import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
 import dev.paysaga.events.OrderReviewed;
 import dev.paysaga.events.PayerBalance;
+import dev.paysaga.events.RestockLine;
 import dev.paysaga.notification.domain.Notification.Kind;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,16 @@ class ReactionsTest {
         assertThat(notification.reference()).isEqualTo(refundNo);
         assertThat(notification.data()).hasToString(data);
         assertThat(notification.notifyUrl()).isEqualTo("https://shop.example/hook");
+    }
+
+    @Test
+    void the_webhook_of_a_failed_refund_has_the_restocked_units() {
+        var failed = new OrderRefundFailed(ORDER, "m", "T-1", "R1", "EUR", 300L, "PROVIDER_REFUSED", null);
+        failed.setRestocked(List.of(new RestockLine("tea", 1L)));
+
+        WebhookEvent webhook = WebhookEvent.of(Reactions.on(failed), 1, Instant.EPOCH, WebhookEvent.OrderMoney.NONE);
+
+        assertThat(webhook.data()).containsEntry("restocked", List.of(Map.of("sku", "tea", "quantity", 1L)));
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class ConsumerGroups {
                             "RefundReported",
                             "PaymentBalanceChanged")),
             "inventory.forward",
-            Map.of("order.events", Set.of("OrderPlaced", "OrderConfirmed")),
+            Map.of("order.events", Set.of("OrderPlaced", "OrderConfirmed", "OrderRefunded", "OrderRefundFailed")),
             "inventory.compensation",
             Map.of(
                     "order.compensations", Set.of("OrderCanceled"),
@@ -84,6 +84,11 @@ public final class ConsumerGroups {
                         .getOrDefault(topic, Set.of())
                         .contains(type))
                 .toList();
+    }
+
+    /** Releases up to 0.7.0 skipped these events without a row in the inbox. {@link RefundCheck} still compares their effect. */
+    static boolean mayHaveSkipped(String group, String type) {
+        return group.equals("inventory.forward") && (type.equals("OrderRefunded") || type.equals("OrderRefundFailed"));
     }
 
     /** The service of a group. Its inbox uses the same name. */

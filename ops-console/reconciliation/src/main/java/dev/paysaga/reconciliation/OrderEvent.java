@@ -34,6 +34,7 @@ public record OrderEvent(
     /** The services that must handle this event and have not yet. An order never waits for an alarm to operators. */
     public List<String> unhandledBy() {
         return ConsumerGroups.handling(topic, type).stream()
+                .filter(group -> !ConsumerGroups.mayHaveSkipped(group, type))
                 .map(ConsumerGroups::service)
                 .filter(consumer -> !topic.equals("ops.events") && !handledBy.containsKey(consumer))
                 .toList();

@@ -102,7 +102,7 @@ record RefundCheck(
                 .filter(restock -> restock.refund().equals(refund.number()))
                 .flatMap(restock -> restock.lines().stream())
                 .toList();
-        if (refund.wasCompleted()
+        if (refund.hasRestocked()
                 && !NameComparison.isSame(back, refund.restock())
                 && !rows.waitingForDecision.contains(order.id())) {
             findings.add(
@@ -116,13 +116,13 @@ record RefundCheck(
         }
     }
 
-    /** Units return after the money has. This holds for orders with an open work order, too. */
+    /** Units return with the outcome of their refund. This holds for orders with an open work order, too. */
     private void restocksWithoutRefund() {
         if (rows.withUnhandledEvents.contains(order.id())) {
             return;
         }
         Set<String> completed =
-                refunds.stream().filter(Refund::wasCompleted).map(Refund::key).collect(Collectors.toSet());
+                refunds.stream().filter(Refund::hasRestocked).map(Refund::key).collect(Collectors.toSet());
         restocks.stream()
                 .filter(restock -> !completed.contains(restock.key()))
                 .forEach(restock -> findings.add(

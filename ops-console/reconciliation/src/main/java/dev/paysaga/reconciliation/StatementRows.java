@@ -40,13 +40,21 @@ final class StatementRows {
     /** @param captures number and whether it failed, in the order of their requests */
     record CardOrder(boolean checkout, boolean manual, boolean authorized, SequencedMap<String, Boolean> captures) {}
 
-    /** @param reversed whether it failed after it had completed */
-    record Refund(UUID order, String number, long amount, int state, List<Line> restock, boolean reversed) {
+    /**
+     * @param restock the units that its outcome puts back into stock
+     * @param reversed whether it failed after it had completed
+     * @param decided whether order-service has decided these units; otherwise they go back only once it is completed
+     */
+    record Refund(UUID order, String number, long amount, int state, List<Line> restock, boolean reversed, boolean decided) {
 
         static final int REQUESTED = 1, COMPLETED = 2, FAILED = 3, SUSPENDED = 4;
 
         boolean wasCompleted() {
             return state == COMPLETED || reversed;
+        }
+
+        boolean hasRestocked() {
+            return wasCompleted() || (decided && !restock.isEmpty());
         }
 
         String key() {
@@ -177,8 +185,9 @@ final class StatementRows {
                             text(row, "refundNo"),
                             row.path("amount").asLong(),
                             row.path("state").asInt(),
-                            lines(row.path("restock")),
-                            row.path("reversed").asBoolean()));
+                            lines(row.path(row.hasNonNull("restocked") ? "restocked" : "restock")),
+                            row.path("reversed").asBoolean(),
+                            row.hasNonNull("restocked")));
                 } else if (!row.path("nextAttemptAt").isNull()) {
                     planned.add(id(row, "orderId"));
                 } else if (row.path("state").asInt() == PENDING) {

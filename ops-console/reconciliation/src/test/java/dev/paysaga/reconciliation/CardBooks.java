@@ -103,14 +103,35 @@ final class CardBooks {
         return notified("OrderRefundFailed", number);
     }
 
-    /** The cup stays restocked. */
-    CardBooks refundReversed(String number, long amount) {
+    /** Order-service has decided to restock the cup although the refund failed. */
+    CardBooks refundRefusedWithRestock(String number, long amount) {
+        world.add(
+                "order/refunds",
+                "{'orderId':'%s','refundNo':'%s','amount':%d,'state':3,'restock':[],'restocked':[{'sku':'cup','quantity':1}]}",
+                ORDER,
+                number,
+                amount);
+        return notified("OrderRefundFailed", number);
+    }
+
+    CardBooks cupRestocked(String number) {
         world.add(
                 "inventory/restocks",
                 "{'orderId':'%s','refundNo':'%s','merchantId':'m','lines':[{'sku':'cup','quantity':1}]}",
                 ORDER,
                 number);
-        return refundRefused(number, amount)
+        return this;
+    }
+
+    /** An event that inventory-service has passed without a row in its inbox. */
+    CardBooks skippedByInventory(String type) {
+        world.event(90, "order", "order.events", type, ORDER, "notification");
+        return this;
+    }
+
+    /** The cup stays restocked. */
+    CardBooks refundReversed(String number, long amount) {
+        return cupRestocked(number).refundRefused(number, amount)
                 .change("order/refunds", row -> row.put("reversed", true))
                 .paidBack(number, amount, "FAILED")
                 .notified("OrderRefunded", number);

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** An order and its refunds, as rows of order-service's statement. */
 public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
 
+    private static final int REFUND_COMPLETED = 2;
     private static final int REFUND_FAILED = 3;
 
     /** By what staff know it: its reference, or else its number. */
@@ -137,12 +139,50 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
                 .filter(line -> line.kind() == null || line.kind().equals("STOCKED"))
                 .forEach(line -> left.merge(line.sku(), line.quantity(), Long::sum));
         refunds.stream()
-                .filter(refund -> refund.state() != REFUND_FAILED || refund.reversed())
-                .flatMap(refund -> refund.restock().stream())
+                .flatMap(refund -> claimedUnits(refund).stream())
                 .forEach(units -> left.computeIfPresent(units.sku(), (sku, before) -> before - units.quantity()));
         return left.entrySet().stream()
                 .map(entry -> new OrderRows.Units(entry.getKey(), entry.getValue()))
                 .toList();
+    }
+
+    /** What it has restocked, or certainly will. {@code restocked} is null if that is what its request named. */
+    private static List<OrderRows.Units> claimedUnits(OrderRows.Refund refund) {
+        return Objects.requireNonNullElse(
+                refund.restocked(), refund.state() != REFUND_FAILED || refund.reversed() ? refund.restock() : List.of());
+    }
+
+    /** What became of its units; null if it is open, or was completed with the units that it named. */
+    public @Nullable String restockOutcome(OrderRows.Refund refund) {
+        List<OrderRows.Units> units = claimedUnits(refund);
+        boolean failed = refund.state() == REFUND_FAILED;
+        if (!failed && refund.state() != REFUND_COMPLETED) {
+            return null;
+        }
+        if (units.equals(refund.restock())) {
+            return failed && !units.isEmpty() ? "Restocked" : null;
+        }
+        if (isRestockMissed(refund)) {
+            return "Not restocked. Unless a retry restocks them, correct the stock";
+        }
+        return units.isEmpty() ? "Not restocked by this refund" : "Restocked: " + OrderRows.Units.text(units);
+    }
+
+    /** For the refund form: what a retry does with the units of each failed refund. */
+    public List<String> restockNotes() {
+        return refunds.stream()
+                .filter(refund -> refund.state() == REFUND_FAILED)
+                .filter(refund -> isRestockMissed(refund) || !claimedUnits(refund).isEmpty())
+                .map(refund -> "The failed " + refundName(refund.refundNo())
+                        + (isRestockMissed(refund)
+                                ? " has not restocked " + OrderRows.Units.text(refund.restock()) + ". Its first retry restocks them."
+                                : " has restocked " + OrderRows.Units.text(claimedUnits(refund)) + ". A retry does not restock them again."))
+                .toList();
+    }
+
+    /** Releases up to 0.7.0 restocked nothing for a refund that failed before it was completed. */
+    private static boolean isRestockMissed(OrderRows.Refund refund) {
+        return refund.restocked() == null && !refund.restock().isEmpty() && claimedUnits(refund).isEmpty();
     }
 
     public String format(long minorUnits) {

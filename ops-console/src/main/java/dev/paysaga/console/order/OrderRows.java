@@ -105,6 +105,7 @@ public record OrderRows(
             int state,
             @Nullable String failure,
             List<Units> restock,
+            @Nullable List<Units> restocked,
             boolean reversed,
             @Nullable Map<String, Long> replaces,
             Instant createdAt) {}

@@ -263,6 +263,19 @@ class StoredOrdersIT extends LedgerServer {
     }
 
     @Test
+    void the_order_and_the_refund_form_show_whether_a_failed_refund_has_restocked() throws Exception {
+        String order = "/orders/" + StubOrders.add("OLD-1", """
+                "refunds": [{"refundNo": "R-1", "amount": 1, "state": 3, "restock": [{"sku": "tea", "quantity": 1}], "restocked": [{"sku": "tea", "quantity": 1}]},
+                  {"refundNo": "R-2", "amount": 1, "state": 2, "restock": [{"sku": "tea", "quantity": 1}], "restocked": []},
+                  {"refundNo": "R-3", "amount": 1, "state": 3, "restock": [{"sku": "tea", "quantity": 2}]}]""");
+
+        assertThat(browser.get(order).body())
+                .containsSubsequence(">Restocked<", "Not restocked by this refund", "Not restocked. Unless a retry");
+        assertThat(browser.get(order + "/refund").body())
+                .containsSubsequence("R-1 has restocked 1 × tea. A retry does not", "R-3 has not restocked 2 × tea", "Restock tea", "up to 2,");
+    }
+
+    @Test
     void only_captured_units_can_be_restocked() throws Exception {
         assertThat(browser.get("/orders/" + StubCards.ORDER + "/refund").body())
                 .containsSubsequence("Restock tea", "up to 1,")

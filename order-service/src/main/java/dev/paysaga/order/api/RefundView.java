@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the merchant's own words; null if it gave none
  * @param failure why it is suspended or failed; null otherwise
  * @param providerReason the provider's term for why a card refund failed; null if it gave none
- * @param restock units that go back into stock once it is completed
+ * @param restock the units that its request named
+ * @param restocked the units that it has put back into stock, even if it has failed. A retry leaves out those that are back already
  * @param replaces the failed refunds that it retries, each with its part of the amount; the rest is a new return
  * @param unclear the part of the amount about which staff have yet to say whether it is a retry
  * @param waiting whether it stays REQUESTED until staff have answered; it is then sent if it is due
@@ -44,6 +45,7 @@ record RefundView(
         @Nullable String failure,
         @Nullable String providerReason,
         List<Restock> restock,
+        List<Restock> restocked,
         Map<String, Long> replaces,
         long unclear,
         boolean waiting,
@@ -66,6 +68,7 @@ record RefundView(
                 refund.failure(),
                 refund.providerReason(),
                 refund.terms().restock().stream().map(Restock::of).toList(),
+                refund.restocked().stream().map(Restock::of).toList(),
                 new TreeMap<>(purpose.replaces()),
                 purpose.unclear(),
                 purpose.waits() && refund.status() == RefundStatus.REQUESTED,

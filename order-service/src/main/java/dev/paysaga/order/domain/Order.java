@@ -176,12 +176,11 @@ public record Order(
         return balance().refundable();
     }
 
-    /** Units by product that were committed and that no refund has claimed yet. */
+    /** The units by product that a refund may name. They include those of failed refunds, which a retry may repeat. */
     Map<String, Long> restockable() {
         var left = new HashMap<>(Terms.units(soldLines()));
         refunds.stream()
-                .filter(refund -> refund.status().isClaimed() || refund.reversed())
-                .flatMap(refund -> refund.terms().restock().stream())
+                .flatMap(refund -> ReturnedUnits.claimed(refund).stream())
                 .forEach(line -> left.merge(line.getSku(), -line.getQuantity(), Math::addExact));
         return left;
     }

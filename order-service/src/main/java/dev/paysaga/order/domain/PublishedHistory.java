@@ -298,7 +298,7 @@ public final class PublishedHistory {
                 && event.getAmount() <= (paid.terms().isCard() ? paid.charged() : paid.refundable());
         return isNew
                 ? paid.with(Refund.requested(
-                        RefundTerms.of(event), event.getMostReturned(), Boolean.TRUE.equals(event.getByOperator())))
+                        RefundTerms.of(event), event.getMostReturned(), Boolean.TRUE.equals(event.getByOperator()), event.getHeldRestock() != null))
                 : now;
     }
 
@@ -313,7 +313,7 @@ public final class PublishedHistory {
             // Its later failure was applied first.
             return now.with(refund.reverse(requireNonNull(refund.failure())));
         }
-        return refund.status().isOpen() ? now.with(refund.become(RefundStatus.COMPLETED, null)) : now;
+        return refund.status().isOpen() ? now.with(refund.become(RefundStatus.COMPLETED, null).restocking(event.getRestocked())) : now;
     }
 
     private static Order refundFailed(OrderRefundFailed event, Order now) {
@@ -322,10 +322,10 @@ public final class PublishedHistory {
             return now;
         }
         if (now.terms().isCard() && refund.status() == RefundStatus.COMPLETED) {
-            return now.with(refund.reverse(event.getReason()).because(event.getProviderReason()));
+            return now.with(refund.reverse(event.getReason()).because(event.getProviderReason()).restocking(event.getRestocked()));
         }
         return refund.status().isOpen()
-                ? now.with(refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason()))
+                ? now.with(refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason()).restocking(event.getRestocked()))
                 : now;
     }
 }

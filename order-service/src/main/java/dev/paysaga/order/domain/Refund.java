@@ -1,5 +1,6 @@
 package dev.paysaga.order.domain;
 
+import dev.paysaga.events.RestockLine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param reported whether the order has it from the provider, without a request: it was made in the dashboard, or lost in a restore
  * @param mostReturned as in RefundRequested
  * @param byOperator whether an operator requested it
+ * @param decidedUnits the units that {@link ReturnedUnits} has put back into stock for it; empty while it is open. Null if those of its terms go
+ *     back once it is completed
  */
 public record Refund(
         RefundTerms terms,
@@ -25,10 +28,12 @@ public record Refund(
         @Nullable String providerReason,
         boolean reported,
         @Nullable Long mostReturned,
-        boolean byOperator) {
+        boolean byOperator,
+        @Nullable List<RestockLine> decidedUnits) {
 
     /** @throws IllegalArgumentException if the parts contradict the status */
     public Refund {
+        decidedUnits = decidedUnits == null ? null : List.copyOf(decidedUnits);
         boolean paid = status == RefundStatus.REQUESTED || status == RefundStatus.COMPLETED;
         if (status == RefundStatus.UNSEEN
                 || paid != (failure == null)
@@ -41,11 +46,12 @@ public record Refund(
 
     /** A refund without a reason from the provider. */
     public Refund(RefundTerms terms, RefundStatus status, @Nullable String failure, int version, boolean reversed) {
-        this(terms, status, failure, version, reversed, null, false, null, false);
+        this(terms, status, failure, version, reversed, null, false, null, false, null);
     }
 
-    static Refund requested(RefundTerms terms, @Nullable Long mostReturned, boolean byOperator) {
-        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false, null, false, mostReturned, byOperator);
+    /** @param held as in {@link #holdsUnits} */
+    static Refund requested(RefundTerms terms, @Nullable Long mostReturned, boolean byOperator, boolean held) {
+        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false, null, false, mostReturned, byOperator, held ? List.of() : null);
     }
 
     /**
@@ -56,7 +62,7 @@ public record Refund(
     static Refund reported(String refundNo, long amount, RefundStatus status, @Nullable Refund replaced) {
         var terms = new RefundTerms(refundNo, amount, null, List.of());
         return new Refund(
-                terms, status, null, replaced == null ? 1 : replaced.version + 1, false, null, true, null, false);
+                terms, status, null, replaced == null ? 1 : replaced.version + 1, false, null, true, null, false, null);
     }
 
     /** Whether a request with its number asks for this refund again. A restore has lost all of a reported one but its amount. */
@@ -67,12 +73,12 @@ public record Refund(
     /** A completed refund of a card has failed after all. */
     Refund reverse(String why) {
         return new Refund(
-                terms, RefundStatus.FAILED, why, version + 1, true, providerReason, reported, mostReturned, byOperator);
+                terms, RefundStatus.FAILED, why, version + 1, true, providerReason, reported, mostReturned, byOperator, decidedUnits);
     }
 
     /** This failed refund with the provider's reason. */
     Refund because(@Nullable String ofProvider) {
-        return new Refund(terms, status, failure, version, reversed, ofProvider, reported, mostReturned, byOperator);
+        return new Refund(terms, status, failure, version, reversed, ofProvider, reported, mostReturned, byOperator, decidedUnits);
     }
 
     /** @throws IllegalStateException if its status may not become the next one */
@@ -81,7 +87,27 @@ public record Refund(
             throw new IllegalStateException(
                     "refund " + terms.refundNo() + " is " + status + " and cannot become " + next);
         }
-        return new Refund(terms, next, why, version + 1, false, null, reported, mostReturned, byOperator);
+        return new Refund(terms, next, why, version + 1, false, null, reported, mostReturned, byOperator, decidedUnits);
+    }
+
+    /** In the same version, as part of its outcome. Null changes nothing. */
+    Refund restocking(@Nullable List<RestockLine> units) {
+        return units == null
+                ? this
+                : new Refund(terms, status, failure, version, reversed, providerReason, reported, mostReturned, byOperator, units);
+    }
+
+    /** Whether it is open, and its units are decided only with its outcome. */
+    boolean holdsUnits() {
+        return status.isOpen() && decidedUnits != null;
+    }
+
+    /** The units that have gone back into stock under its number. */
+    public List<RestockLine> restocked() {
+        if (decidedUnits != null) {
+            return decidedUnits;
+        }
+        return status == RefundStatus.COMPLETED || reversed ? terms.restock() : List.of();
     }
 
     public String refundNo() {

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *       units that go back into stock. The same refund again is a repetition; its number with other content is refused.
  * </ol>
  *
- * <p>For cards, RefundFailed can follow COMPLETED: the amount is refundable again, and restocked units stay. {@link ReportedRefunds} adds the
+ * <p>For cards, RefundFailed can follow COMPLETED: the amount is refundable again, and restocked units stay. {@link ReturnedUnits} decides
+ * which units an outcome restocks. {@link ReportedRefunds} adds the
  * refunds that the order has not requested. They can arrive while it is CONFIRMED; their events are then published after OrderPaid.
  */
 public final class RefundReactions {
@@ -138,7 +139,8 @@ public final class RefundReactions {
                 alreadyReturned == null || !now.terms().isCard()
                         ? null
                         : Long.valueOf(Math.min(alreadyReturned, now.charged()) + terms.amount()),
-                byOperator);
+                byOperator,
+                ReturnedUnits.mayBeRepeated(now));
         return new Outcome.Accepted(Decision.of(now.with(refund), requestOf(refund, now)));
     }
 
@@ -153,8 +155,9 @@ public final class RefundReactions {
         Refund refund = refundOf(event, event.getRefundNo(), event.getAmount(), event.getCurrency(), now);
         return switch (refund.status()) {
             case REQUESTED, SUSPENDED -> {
-                Order next = now.with(refund.become(RefundStatus.COMPLETED, null));
-                yield Decision.of(next, refunded(refund, next.refundedAmount(), next));
+                Refund completed = refund.become(RefundStatus.COMPLETED, null).restocking(ReturnedUnits.onCompletion(refund, now));
+                Order next = now.with(completed);
+                yield Decision.of(next, refunded(completed, next.refundedAmount(), next));
             }
             case COMPLETED -> Decision.withoutEvents(now);
             case UNSEEN, FAILED -> {
@@ -171,7 +174,7 @@ public final class RefundReactions {
         return switch (refund.status()) {
             case REQUESTED, SUSPENDED -> {
                 Refund failed =
-                        refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason());
+                        refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason()).restocking(ReturnedUnits.onFailure(refund, event.getReason(), now));
                 Order next = now.with(failed);
                 yield oncePaid(next, refundFailed(failed, next.refundedAmount(), next));
             }
@@ -180,7 +183,7 @@ public final class RefundReactions {
                 if (!now.terms().isCard()) {
                     throw impossible(event, refund, now);
                 }
-                Refund failed = refund.reverse(event.getReason()).because(event.getProviderReason());
+                Refund failed = refund.reverse(event.getReason()).because(event.getProviderReason()).restocking(ReturnedUnits.onFailure(refund, event.getReason(), now));
                 Order next = now.with(failed);
                 yield oncePaid(next, refundFailed(failed, next.refundedAmount(), next));
             }
@@ -245,10 +248,11 @@ public final class RefundReactions {
                 now.terms().currency(),
                 refund.amount(),
                 refund.terms().reason(),
-                refund.terms().restock(),
+                refund.holdsUnits() ? List.of() : refund.terms().restock(),
                 refund.mostReturned(),
                 refund.terms().replaces(),
-                refund.byOperator() ? Boolean.TRUE : null);
+                refund.byOperator() ? Boolean.TRUE : null,
+ refund.holdsUnits() ? refund.terms().restock() : null);
     }
 
     static OrderRefunded refunded(Refund refund, long refundedAmount, Order now) {
@@ -264,7 +268,8 @@ public final class RefundReactions {
                 terms.notifyUrl(),
                 terms.eventMetadata(),
                 now.balance().ofPayer(),
-                terms.reference());
+                terms.reference(),
+ refund.decidedUnits());
     }
 
     private static OrderRefundFailed refundFailed(Refund refund, long refundedAmount, Order now) {
@@ -282,7 +287,8 @@ public final class RefundReactions {
                 terms.isCard() ? Long.valueOf(refundedAmount) : null,
                 refund.providerReason(),
                 now.balance().ofPayer(),
-                terms.reference());
+                terms.reference(),
+ refund.decidedUnits());
     }
 
     private static ImpossibleTransition impossible(SpecificRecord event, Refund refund, Order now) {

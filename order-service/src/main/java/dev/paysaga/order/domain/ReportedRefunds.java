@@ -24,7 +24,7 @@ final class ReportedRefunds {
             return Decision.withoutEvents(now);
         }
         Refund refund = known != null && known.amount() == event.getAmount()
-                ? known.become(RefundStatus.COMPLETED, null)
+                ? known.become(RefundStatus.COMPLETED, null).restocking(ReturnedUnits.onCompletion(known, now))
                 : Refund.reported(event.getRefundNo(), event.getAmount(), RefundStatus.COMPLETED, known);
         Order next = now.with(refund);
         return RefundReactions.oncePaid(next, RefundReactions.refunded(refund, next.refundedAmount(), next));

@@ -64,7 +64,7 @@ public final class OrderQueries {
     private static final String REFUNDS = """
             select r.order_id, r.refund_no, r.state, o.currency, r.amount, r.reason, r.failure, r.restock,
                    r.created_at, r.updated_at, r.version, r.reversed, r.provider_reason, r.reported, r.most_returned,
-                   r.replaces, r.by_operator, o.balance_facts -> 'refunds' -> r.refund_no as purpose
+                   r.replaces, r.by_operator, r.restocked, o.balance_facts -> 'refunds' -> r.refund_no as purpose
               from refunds r
               join orders o using (order_id)
              where r.order_id = ? and o.merchant_id = ?""";

@@ -37,7 +37,7 @@ final class OrderStatement {
     static StatementSection refundsOfStatement() {
         return new StatementSection("refunds", """
                 select r.order_id, r.refund_no, o.merchant_id, o.currency, r.amount, r.restock, r.state, r.reason, r.failure,
-                       r.version, r.created_at, r.updated_at, r.reversed, r.replaces
+                       r.version, r.created_at, r.updated_at, r.reversed, r.replaces, r.restocked
                   from refunds r join orders o using (order_id)
                  where r.order_id >= :fromId and r.order_id < :toId
                 """);

@@ -1,5 +1,6 @@
 package dev.paysaga.order.store;
 
+import dev.paysaga.events.RestockLine;
 import dev.paysaga.order.domain.Refund;
 import dev.paysaga.order.domain.RefundStatus;
 import dev.paysaga.order.domain.RefundTerms;
@@ -26,13 +27,13 @@ final class RefundStore {
     private static final BatchStatement<ChangedRefund> SAVE = new BatchStatement<ChangedRefund>("""
             insert into refunds as r ({columns})
             select c.order_id, c.refund_no, c.amount, c.reason, c.restock::jsonb, c.state, c.failure, c.version, c.reversed,
-                   c.provider_reason, c.reported, c.most_returned, c.replaces::jsonb, c.by_operator
+                   c.provider_reason, c.reported, c.most_returned, c.replaces::jsonb, c.by_operator, c.restocked::jsonb
               from unnest({arrays}) as c ({columns})
             on conflict (order_id, refund_no) do update
                set state = excluded.state, failure = excluded.failure, version = excluded.version,
                    reversed = excluded.reversed, provider_reason = excluded.provider_reason, updated_at = now(),
                    amount = excluded.amount, reason = excluded.reason, restock = excluded.restock, reported = excluded.reported,
-                replaces = excluded.replaces
+                   replaces = excluded.replaces, restocked = excluded.restocked
              where r.version < excluded.version
             """)
             .uuid("order_id", ChangedRefund::orderId)
@@ -48,7 +49,8 @@ final class RefundStore {
             .bool("reported", row -> row.refund().reported())
             .bigint("most_returned", row -> row.refund().mostReturned())
             .text("replaces", row -> OrderJson.replaces(row.refund().terms().replaces()))
-            .bool("by_operator", row -> row.refund().byOperator());
+            .bool("by_operator", row -> row.refund().byOperator())
+.text("restocked", row -> row.refund().decidedUnits() instanceof List<RestockLine> units ? LinesJson.ofRefund(units) : null);
 
     private static final BatchStatement<RefundTransition> LOG = new BatchStatement<RefundTransition>("""
             insert into refund_events ({columns}, event_type, causation_id, actor_kind, actor)
@@ -74,7 +76,7 @@ final class RefundStore {
             jdbc.query(
                     """
                     select order_id, refund_no, amount, reason, restock, state, failure, version, reversed, provider_reason,
-                           reported, most_returned, replaces, by_operator
+                           reported, most_returned, replaces, by_operator, restocked
                       from refunds
                      where order_id = any(?)
                      order by created_at, refund_no
@@ -114,6 +116,7 @@ final class RefundStore {
                 row.getString("provider_reason"),
                 row.getBoolean("reported"),
                 row.getObject("most_returned", Long.class),
-                row.getBoolean("by_operator"));
+                row.getBoolean("by_operator"),
+row.getString("restocked") instanceof String units ? LinesJson.readRefund(units) : null);
     }
 }

@@ -168,7 +168,8 @@ class CardReactionsTest {
             MANUAL    | REFUNDED                         | RefundFailed R1 700    | PAID, failed with 0 refunded
             MANUAL    | REFUNDED, RefundFailed R1 700    | RefundCompleted R1 700 | PAID
             MANUAL    | REFUNDED, RefundFailed R1 700    | refund R2 700          | REFUNDING, RefundRequested
-            MANUAL    | REFUNDED, RefundFailed R1 700    | refund R2 700 1        | RESTOCK_EXCEEDS_COMMITTED
+            MANUAL    | REFUNDED, RefundFailed R1 700    | refund R2 700 1        | REFUNDING, RefundRequested
+            MANUAL    | REFUNDED, RefundFailed R1 700    | refund R2 700 2        | RESTOCK_EXCEEDS_COMMITTED
             """)
     void events_have_the_captured_amount_and_lines(String capture, String before, String step, String result) {
         Order now = CardOrders.after(

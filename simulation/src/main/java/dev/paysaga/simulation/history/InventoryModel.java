@@ -1,6 +1,7 @@
 package dev.paysaga.simulation.history;
 
 import dev.paysaga.events.OrderPlaced;
+import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.inventory.domain.Decision;
 import dev.paysaga.inventory.domain.Reactions;
 import dev.paysaga.inventory.domain.Reservation;
@@ -72,6 +73,9 @@ final class InventoryModel implements Model<Reservation> {
                 Decision decision =
                         Reactions.HANDLERS.decide(received.event(), new Reactions.State(state, Restocks.NONE, shelves));
                 outcomes.add(new Outcome<>(decision.reservation(), decision.events()));
+            }
+            if (received.event() instanceof OrderRefundFailed) {
+                outcomes.add(new Outcome<>(state, List.of())); // its RefundCompleted may have restocked the units
             }
         }
         return outcomes;

@@ -212,7 +212,8 @@ final class ConsoleRecordsTest {
                                 .with(
                                         "restock",
                                         record(classes, "order", "LinesJson$Restock")
-                                                .array()))
+                                                .array())
+.with("restocked", record(classes, "order", "LinesJson$Restock").array()))
                 .with(
                         "reservations",
                         sections.get("reservations")
