@@ -140,7 +140,8 @@ class CardOrdersIT extends OrderTestBase {
         assertThat(json(get(path + "/refunds/R-1")).get("providerReason").asString())
                 .isEqualTo("lost_card");
         assertThat(state(id)).isEqualTo(40);
-        assertThat(post(path + "/refunds", refund("R-2", 1_263, "tea")).statusCode()).isEqualTo(202);
+        assertThat(post(path + "/refunds", refund("R-2", 1_263, "tea")).statusCode())
+                .isEqualTo(202);
         poll(new RefundCompleted(id, merchant, "R-2", "EUR", 1_263L, List.of()));
         assertThat(json(get(path + "/refunds/R-1")).get("restocked")).hasToString("[{\"sku\":\"tea\",\"quantity\":1}]");
         assertThat(json(get(path + "/refunds/R-2")).get("restocked")).hasToString("[]");

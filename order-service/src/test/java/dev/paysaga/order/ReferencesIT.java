@@ -372,9 +372,10 @@ class ReferencesIT extends OrderTestBase {
     @Test
     void marking_a_replaced_order_records_its_amount_and_closes_the_page_for_the_rest() throws Exception {
         UUID whole = payable("T-1");
-        UUID rest = UUID.fromString(json(post("/v1/orders", CARD.formatted("T-2").replace("600", "300")))
-                .get("orderId")
-                .asString());
+        UUID rest =
+                UUID.fromString(json(post("/v1/orders", CARD.formatted("T-2").replace("600", "300")))
+                        .get("orderId")
+                        .asString());
         replaced(whole);
         poll(page(rest));
 

@@ -160,7 +160,9 @@ final class CardInvariants {
                 .count();
         long waiting = calls(saga).stream()
                 .filter(CardCall::open)
-                .filter(call -> call.kind() == CardCall.Kind.REFUND ? saga.refundIsHeld() || (saga.awaitsAnswer() && !call.reported()) : saga.isProcessing())
+                .filter(call -> call.kind() == CardCall.Kind.REFUND
+                        ? saga.refundIsHeld() || (saga.awaitsAnswer() && !call.reported())
+                        : saga.isProcessing())
                 .count();
         // A processing payment can have a work order without a call.
         return open - waiting <= reported && reported <= open + (saga.isProcessing() ? 1 : 0)
@@ -173,7 +175,8 @@ final class CardInvariants {
         if (saga.lacksEvent() || saga.order().isEmpty() || saga.hasUnknownOutcome() || saga.refundIsHeld()) {
             return null;
         }
-        boolean shown = saga.status() == OrderStatus.REFUNDING && !saga.order().orElseThrow().isWaiting();
+        boolean shown = saga.status() == OrderStatus.REFUNDING
+                && !saga.order().orElseThrow().isWaiting();
         return shown == saga.awaitsAnswer() ? null : "the order shows a wait: " + shown + ", a work order: " + !shown;
     }
 

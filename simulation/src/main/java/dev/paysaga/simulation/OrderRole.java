@@ -249,7 +249,7 @@ final class OrderRole extends ServiceRole {
                         refund.reported(),
                         refund.mostReturned(),
                         refund.byOperator(),
-refund.decidedUnits()))
+                        refund.decidedUnits()))
                 .toList();
         return new Order(
                 order.orderId(),

@@ -17,7 +17,6 @@ import dev.paysaga.notification.domain.Notification;
 import dev.paysaga.order.domain.Order;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.order.domain.Refund;
-import dev.paysaga.order.domain.RefundStatus;
 import dev.paysaga.simulation.AccountRole.Bank;
 import dev.paysaga.simulation.AccountRole.Money;
 import dev.paysaga.simulation.InventoryRole.Stock;
@@ -235,7 +234,9 @@ public final class PaymentInvariants {
                 .mapToLong(RestockLine::getQuantity)
                 .sum();
         boolean returned = saga.refunds().stream()
-                .filter(refund -> !refund.status().isOpen() && !"REFUNDED_ELSEWHERE".equals(refund.failure()) && !"REFUND_EXCEEDS_CAPTURED".equals(refund.failure()))
+                .filter(refund -> !refund.status().isOpen()
+                        && !"REFUNDED_ELSEWHERE".equals(refund.failure())
+                        && !"REFUND_EXCEEDS_CAPTURED".equals(refund.failure()))
                 .anyMatch(refund -> !refund.terms().restock().isEmpty());
         if (returned && requested == 0) {
             return "a unit came back, and no refund has restocked it";
@@ -346,13 +347,18 @@ public final class PaymentInvariants {
 
         /** Whether the order cannot go on before a person acts. A work order about a debt or a difference does not stop it. */
         boolean waitsForPerson() {
-            return lacksEvent() || hasUnknownOutcome() || isOpen(Kind.REFUND_SUSPENDED) || refundIsHeld() || awaitsAnswer();
+            return lacksEvent()
+                    || hasUnknownOutcome()
+                    || isOpen(Kind.REFUND_SUSPENDED)
+                    || refundIsHeld()
+                    || awaitsAnswer();
         }
 
         /** Whether a work order tells staff that a refund waits for their answer. */
         boolean awaitsAnswer() {
             return money().firstOpen(Kind.REFUND_UNCLEAR)
-                    .filter(question -> question.subject() != null && "PAYER_WAITING".equals(question.subject().cause()))
+                    .filter(question -> question.subject() != null
+                            && "PAYER_WAITING".equals(question.subject().cause()))
                     .isPresent();
         }
 

@@ -76,7 +76,8 @@ class FailedRefundsIT {
 
         awaitWaiting("R-2");
         shop.resolve("REFUND_UNCLEAR", "RETURN");
-        assertThat(awaitRefund("R-2", "COMPLETED").body().path("waiting").asBoolean(true)).isFalse();
+        assertThat(awaitRefund("R-2", "COMPLETED").body().path("waiting").asBoolean(true))
+                .isFalse();
         shop.awaitPayerBalance(1000, 600, 0);
         shop.awaitSettled("PARTIALLY_REFUNDED", 400, "CHARGE", "REFUND", "REFUND_REVERSAL", "REFUND", "REFUND");
     }
@@ -160,7 +161,8 @@ class FailedRefundsIT {
     }
 
     private void awaitWaiting(String refundNo) {
-        eventually(() -> assertThat(refund(refundNo).body().path("waiting").asBoolean()).isTrue());
+        eventually(() ->
+                assertThat(refund(refundNo).body().path("waiting").asBoolean()).isTrue());
         assertThat(refund(refundNo).text("status")).isEqualTo("REQUESTED");
         assertThat(openWorkOrder().path("detail").asText()).startsWith("The payer is waiting");
     }

@@ -113,7 +113,8 @@ public final class InvoiceChecks {
                                 row.getLong(4)),
                         row.getObject(5, UUID.class)))
                 .optional();
-        boolean unchanged = last.map(reported -> difference.filter(reported.difference()::sameAs).isPresent())
+        boolean unchanged = last.map(reported ->
+                        difference.filter(reported.difference()::sameAs).isPresent())
                 .orElse(difference.isEmpty());
         if (unchanged) {
             return;

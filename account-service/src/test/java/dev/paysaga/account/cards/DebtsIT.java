@@ -119,7 +119,8 @@ class DebtsIT extends CardTestBase {
         UUID order = owedWithoutCallbacks();
         resolve(order, "WRITE_OFF").expectStatus().isOk();
         poll(refund(order, "R2", "EUR", 299));
-        eventually(() -> assertThat(jdbc.sql("select count(*) from provider_calls where order_id = ? and open and planned_at > now()")
+        eventually(() -> assertThat(jdbc.sql(
+                                "select count(*) from provider_calls where order_id = ? and open and planned_at > now()")
                         .param(order)
                         .query(Long.class)
                         .single())

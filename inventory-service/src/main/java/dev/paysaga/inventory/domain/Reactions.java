@@ -137,7 +137,8 @@ public final class Reactions {
         return restockOnce(refunded, refunded.getRefundNo(), refunded.getRestock(), new State(now, before, shelves));
     }
 
-    private static Decision decidedByOrder(SpecificRecord event, String refundNo, @Nullable List<RestockLine> lines, State now) {
+    private static Decision decidedByOrder(
+            SpecificRecord event, String refundNo, @Nullable List<RestockLine> lines, State now) {
         return lines == null || lines.isEmpty()
                 ? Decision.nothing(now.reservation(), now.shelves())
                 : restockOnce(event, refundNo, lines, now);
@@ -198,8 +199,7 @@ public final class Reactions {
                 now,
                 state.shelves().changed(back, Shelf::restock),
                 Optional.of(new Restock(refundNo, back)),
-                List.of(new StockRestocked(
-                        now.orderId(), now.merchantId(), refundNo, lines)));
+                List.of(new StockRestocked(now.orderId(), now.merchantId(), refundNo, lines)));
     }
 
     private static Outcome outcomeOfFirstCancel(Reservation released) {

@@ -138,7 +138,9 @@ public final class Reactions {
         putIfKnown(data, "providerReason", failed.getProviderReason());
         putIfKnown(data, "refundedAmount", failed.getRefundedAmount());
         if (failed.getRestocked() != null) {
-            data.put("restocked", failed.getRestocked().stream().map(WebhookEvent::plain).toList());
+            data.put(
+                    "restocked",
+                    failed.getRestocked().stream().map(WebhookEvent::plain).toList());
         }
         return new Notification(
                 failed.getMerchantId(),

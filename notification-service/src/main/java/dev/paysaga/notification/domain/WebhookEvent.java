@@ -83,7 +83,8 @@ public record WebhookEvent(WebhookType type, Instant timestamp, UUID subject, Ma
                 data.put("refundNo", notification.reference());
                 copy(notification, data, "currency", "amount", "reason", "providerReason", "refundedAmount");
                 if (notification.data().get("restocked") instanceof List<?> units) {
-                    data.put("restocked", units.stream().map(WebhookEvent::plain).toList());
+                    data.put(
+                            "restocked", units.stream().map(WebhookEvent::plain).toList());
                 }
             }
             case OrderProcessing -> {

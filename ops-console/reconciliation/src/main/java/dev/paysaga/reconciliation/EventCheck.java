@@ -132,7 +132,9 @@ final class EventCheck {
         if (!before.hadHandled(group, event) || hasUnreadCopy(group, event)) {
             // At any age: refunds and disputes arrive months after their order.
             inFlight.add(event.key());
-        } else if (!ConsumerGroups.mayHaveSkipped(group, event.type()) && isRecent(event.time()) && Window.time(event.id()).isAfter(now.minus(IN_INBOX))) {
+        } else if (!ConsumerGroups.mayHaveSkipped(group, event.type())
+                && isRecent(event.time())
+                && Window.time(event.id()).isAfter(now.minus(IN_INBOX))) {
             differ(
                     "event-not-heard",
                     event.id(),

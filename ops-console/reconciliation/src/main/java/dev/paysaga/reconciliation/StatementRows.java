@@ -45,7 +45,8 @@ final class StatementRows {
      * @param reversed whether it failed after it had completed
      * @param decided whether order-service has decided these units; otherwise they go back only once it is completed
      */
-    record Refund(UUID order, String number, long amount, int state, List<Line> restock, boolean reversed, boolean decided) {
+    record Refund(
+            UUID order, String number, long amount, int state, List<Line> restock, boolean reversed, boolean decided) {
 
         static final int REQUESTED = 1, COMPLETED = 2, FAILED = 3, SUSPENDED = 4;
 

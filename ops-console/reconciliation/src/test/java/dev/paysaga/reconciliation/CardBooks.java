@@ -131,7 +131,8 @@ final class CardBooks {
 
     /** The cup stays restocked. */
     CardBooks refundReversed(String number, long amount) {
-        return cupRestocked(number).refundRefused(number, amount)
+        return cupRestocked(number)
+                .refundRefused(number, amount)
                 .change("order/refunds", row -> row.put("reversed", true))
                 .paidBack(number, amount, "FAILED")
                 .notified("OrderRefunded", number);

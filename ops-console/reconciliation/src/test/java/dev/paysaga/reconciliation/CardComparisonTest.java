@@ -68,8 +68,12 @@ class CardComparisonTest {
                 books("refunded", c -> c.paid(1000).refunded("R", 300)),
                 books("refunded in the dashboard", c -> c.paid(1000).refunded("~re_1", 250)),
                 books("the same, pending", c -> c.paid(1000).paidBack("~re_1", 250, "PENDING")),
-                books("refund refused and restocked", c -> c.paid(1000).refundRefusedWithRestock("R", 300).cupRestocked("R")),
-                books("refunded under release 0.7.0", c -> c.paid(1000).refunded("R", 300).skippedByInventory("OrderRefunded")),
+                books(
+                        "refund refused and restocked",
+                        c -> c.paid(1000).refundRefusedWithRestock("R", 300).cupRestocked("R")),
+                books(
+                        "refunded under release 0.7.0",
+                        c -> c.paid(1000).refunded("R", 300).skippedByInventory("OrderRefunded")),
                 books("refund failed later", c -> c.paid(1000).refundReversed("R", 1000)),
                 books(
                         "the same, refunded again",
@@ -104,7 +108,10 @@ class CardComparisonTest {
                         "clearing-differs 1",
                         "refund-differs-from-ledger/R -1",
                         "refunded-amount-differs 1"),
-                books("a refused refund is not restocked", c -> c.paid(1000).refundRefusedWithRestock("R", 300), "restock-differs/R -1"),
+                books(
+                        "a refused refund is not restocked",
+                        c -> c.paid(1000).refundRefusedWithRestock("R", 300),
+                        "restock-differs/R -1"),
                 books(
                         "a reversal lacks a cent",
                         c -> c.paid(1000).refundReversed("R", 300).mispost("REFUND_REVERSAL", 299),

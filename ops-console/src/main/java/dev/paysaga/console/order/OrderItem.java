@@ -149,7 +149,8 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
     /** What it has restocked, or certainly will. {@code restocked} is null if that is what its request named. */
     private static List<OrderRows.Units> claimedUnits(OrderRows.Refund refund) {
         return Objects.requireNonNullElse(
-                refund.restocked(), refund.state() != REFUND_FAILED || refund.reversed() ? refund.restock() : List.of());
+                refund.restocked(),
+                refund.state() != REFUND_FAILED || refund.reversed() ? refund.restock() : List.of());
     }
 
     /** What became of its units; null if it is open, or was completed with the units that it named. */
@@ -172,17 +173,22 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
     public List<String> restockNotes() {
         return refunds.stream()
                 .filter(refund -> refund.state() == REFUND_FAILED)
-                .filter(refund -> isRestockMissed(refund) || !claimedUnits(refund).isEmpty())
+                .filter(refund ->
+                        isRestockMissed(refund) || !claimedUnits(refund).isEmpty())
                 .map(refund -> "The failed " + refundName(refund.refundNo())
                         + (isRestockMissed(refund)
-                                ? " has not restocked " + OrderRows.Units.text(refund.restock()) + ". Its first retry restocks them."
-                                : " has restocked " + OrderRows.Units.text(claimedUnits(refund)) + ". A retry does not restock them again."))
+                                ? " has not restocked " + OrderRows.Units.text(refund.restock())
+                                        + ". Its first retry restocks them."
+                                : " has restocked " + OrderRows.Units.text(claimedUnits(refund))
+                                        + ". A retry does not restock them again."))
                 .toList();
     }
 
     /** Releases up to 0.7.0 restocked nothing for a refund that failed before it was completed. */
     private static boolean isRestockMissed(OrderRows.Refund refund) {
-        return refund.restocked() == null && !refund.restock().isEmpty() && claimedUnits(refund).isEmpty();
+        return refund.restocked() == null
+                && !refund.restock().isEmpty()
+                && claimedUnits(refund).isEmpty();
     }
 
     public String format(long minorUnits) {

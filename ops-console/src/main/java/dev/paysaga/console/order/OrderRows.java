@@ -72,7 +72,11 @@ public record OrderRows(
     }
 
     /** As in RefundFacts. */
-    public record Purpose(Map<String, Long> replaces, long unclear, long owed, @Nullable Boolean waiting) {}
+    public record Purpose(
+            Map<String, Long> replaces,
+            long unclear,
+            long owed,
+            @Nullable Boolean waiting) {}
 
     public record CardTerms(String method, String capture) {
 

@@ -272,7 +272,11 @@ class StoredOrdersIT extends LedgerServer {
         assertThat(browser.get(order).body())
                 .containsSubsequence(">Restocked<", "Not restocked by this refund", "Not restocked. Unless a retry");
         assertThat(browser.get(order + "/refund").body())
-                .containsSubsequence("R-1 has restocked 1 × tea. A retry does not", "R-3 has not restocked 2 × tea", "Restock tea", "up to 2,");
+                .containsSubsequence(
+                        "R-1 has restocked 1 × tea. A retry does not",
+                        "R-3 has not restocked 2 × tea",
+                        "Restock tea",
+                        "up to 2,");
     }
 
     @Test

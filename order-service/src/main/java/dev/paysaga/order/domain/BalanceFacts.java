@@ -25,7 +25,11 @@ public record BalanceFacts(
         Map<String, Purpose> refunds) {
 
     /** As in RefundFacts. */
-    public record Purpose(Map<String, Long> replaces, long unclear, long owed, @Nullable Boolean waiting) {
+    public record Purpose(
+            Map<String, Long> replaces,
+            long unclear,
+            long owed,
+            @Nullable Boolean waiting) {
 
         public boolean waits() {
             return Boolean.TRUE.equals(waiting);
@@ -50,7 +54,10 @@ public record BalanceFacts(
                         .collect(Collectors.toMap(
                                 RefundFacts::getRefundNo,
                                 facts -> new Purpose(
-                                        Map.copyOf(facts.getReplaces()), facts.getUnclear(), facts.getOwed(), facts.getWaiting()))));
+                                        Map.copyOf(facts.getReplaces()),
+                                        facts.getUnclear(),
+                                        facts.getOwed(),
+                                        facts.getWaiting()))));
     }
 
     /** Whether this refund waits for an answer from staff. */

@@ -160,7 +160,10 @@ public record Order(
     public boolean isWaiting() {
         return switch (status) {
             case CREATED, STOCK_RESERVED, PROCESSING, AUTHORIZED, CAPTURING, CONFIRMED, CANCELING -> true;
-            case REFUNDING -> refunds.stream().anyMatch(refund -> refund.status() == RefundStatus.REQUESTED && !facts.waits(refund.refundNo()));
+            case REFUNDING ->
+                refunds.stream()
+                        .anyMatch(
+                                refund -> refund.status() == RefundStatus.REQUESTED && !facts.waits(refund.refundNo()));
             case UNSEEN, PAID, CANCELED, PARTIALLY_REFUNDED, REFUNDED -> false;
         };
     }

@@ -298,7 +298,10 @@ public final class PublishedHistory {
                 && event.getAmount() <= (paid.terms().isCard() ? paid.charged() : paid.refundable());
         return isNew
                 ? paid.with(Refund.requested(
-                        RefundTerms.of(event), event.getMostReturned(), Boolean.TRUE.equals(event.getByOperator()), event.getHeldRestock() != null))
+                        RefundTerms.of(event),
+                        event.getMostReturned(),
+                        Boolean.TRUE.equals(event.getByOperator()),
+                        event.getHeldRestock() != null))
                 : now;
     }
 
@@ -313,7 +316,9 @@ public final class PublishedHistory {
             // Its later failure was applied first.
             return now.with(refund.reverse(requireNonNull(refund.failure())));
         }
-        return refund.status().isOpen() ? now.with(refund.become(RefundStatus.COMPLETED, null).restocking(event.getRestocked())) : now;
+        return refund.status().isOpen()
+                ? now.with(refund.become(RefundStatus.COMPLETED, null).restocking(event.getRestocked()))
+                : now;
     }
 
     private static Order refundFailed(OrderRefundFailed event, Order now) {
@@ -322,10 +327,14 @@ public final class PublishedHistory {
             return now;
         }
         if (now.terms().isCard() && refund.status() == RefundStatus.COMPLETED) {
-            return now.with(refund.reverse(event.getReason()).because(event.getProviderReason()).restocking(event.getRestocked()));
+            return now.with(refund.reverse(event.getReason())
+                    .because(event.getProviderReason())
+                    .restocking(event.getRestocked()));
         }
         return refund.status().isOpen()
-                ? now.with(refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason()).restocking(event.getRestocked()))
+                ? now.with(refund.become(RefundStatus.FAILED, event.getReason())
+                        .because(event.getProviderReason())
+                        .restocking(event.getRestocked()))
                 : now;
     }
 }

@@ -51,7 +51,17 @@ public record Refund(
 
     /** @param held as in {@link #holdsUnits} */
     static Refund requested(RefundTerms terms, @Nullable Long mostReturned, boolean byOperator, boolean held) {
-        return new Refund(terms, RefundStatus.REQUESTED, null, 1, false, null, false, mostReturned, byOperator, held ? List.of() : null);
+        return new Refund(
+                terms,
+                RefundStatus.REQUESTED,
+                null,
+                1,
+                false,
+                null,
+                false,
+                mostReturned,
+                byOperator,
+                held ? List.of() : null);
     }
 
     /**
@@ -73,12 +83,31 @@ public record Refund(
     /** A completed refund of a card has failed after all. */
     Refund reverse(String why) {
         return new Refund(
-                terms, RefundStatus.FAILED, why, version + 1, true, providerReason, reported, mostReturned, byOperator, decidedUnits);
+                terms,
+                RefundStatus.FAILED,
+                why,
+                version + 1,
+                true,
+                providerReason,
+                reported,
+                mostReturned,
+                byOperator,
+                decidedUnits);
     }
 
     /** This failed refund with the provider's reason. */
     Refund because(@Nullable String ofProvider) {
-        return new Refund(terms, status, failure, version, reversed, ofProvider, reported, mostReturned, byOperator, decidedUnits);
+        return new Refund(
+                terms,
+                status,
+                failure,
+                version,
+                reversed,
+                ofProvider,
+                reported,
+                mostReturned,
+                byOperator,
+                decidedUnits);
     }
 
     /** @throws IllegalStateException if its status may not become the next one */
@@ -94,7 +123,17 @@ public record Refund(
     Refund restocking(@Nullable List<RestockLine> units) {
         return units == null
                 ? this
-                : new Refund(terms, status, failure, version, reversed, providerReason, reported, mostReturned, byOperator, units);
+                : new Refund(
+                        terms,
+                        status,
+                        failure,
+                        version,
+                        reversed,
+                        providerReason,
+                        reported,
+                        mostReturned,
+                        byOperator,
+                        units);
     }
 
     /** Whether it is open, and its units are decided only with its outcome. */

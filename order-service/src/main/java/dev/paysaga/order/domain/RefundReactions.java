@@ -155,7 +155,8 @@ public final class RefundReactions {
         Refund refund = refundOf(event, event.getRefundNo(), event.getAmount(), event.getCurrency(), now);
         return switch (refund.status()) {
             case REQUESTED, SUSPENDED -> {
-                Refund completed = refund.become(RefundStatus.COMPLETED, null).restocking(ReturnedUnits.onCompletion(refund, now));
+                Refund completed =
+                        refund.become(RefundStatus.COMPLETED, null).restocking(ReturnedUnits.onCompletion(refund, now));
                 Order next = now.with(completed);
                 yield Decision.of(next, refunded(completed, next.refundedAmount(), next));
             }
@@ -173,8 +174,9 @@ public final class RefundReactions {
         Refund refund = refundOf(event, event.getRefundNo(), event.getAmount(), event.getCurrency(), now);
         return switch (refund.status()) {
             case REQUESTED, SUSPENDED -> {
-                Refund failed =
-                        refund.become(RefundStatus.FAILED, event.getReason()).because(event.getProviderReason()).restocking(ReturnedUnits.onFailure(refund, event.getReason(), now));
+                Refund failed = refund.become(RefundStatus.FAILED, event.getReason())
+                        .because(event.getProviderReason())
+                        .restocking(ReturnedUnits.onFailure(refund, event.getReason(), now));
                 Order next = now.with(failed);
                 yield oncePaid(next, refundFailed(failed, next.refundedAmount(), next));
             }
@@ -183,7 +185,9 @@ public final class RefundReactions {
                 if (!now.terms().isCard()) {
                     throw impossible(event, refund, now);
                 }
-                Refund failed = refund.reverse(event.getReason()).because(event.getProviderReason()).restocking(ReturnedUnits.onFailure(refund, event.getReason(), now));
+                Refund failed = refund.reverse(event.getReason())
+                        .because(event.getProviderReason())
+                        .restocking(ReturnedUnits.onFailure(refund, event.getReason(), now));
                 Order next = now.with(failed);
                 yield oncePaid(next, refundFailed(failed, next.refundedAmount(), next));
             }
@@ -252,7 +256,7 @@ public final class RefundReactions {
                 refund.mostReturned(),
                 refund.terms().replaces(),
                 refund.byOperator() ? Boolean.TRUE : null,
- refund.holdsUnits() ? refund.terms().restock() : null);
+                refund.holdsUnits() ? refund.terms().restock() : null);
     }
 
     static OrderRefunded refunded(Refund refund, long refundedAmount, Order now) {
@@ -269,7 +273,7 @@ public final class RefundReactions {
                 terms.eventMetadata(),
                 now.balance().ofPayer(),
                 terms.reference(),
- refund.decidedUnits());
+                refund.decidedUnits());
     }
 
     private static OrderRefundFailed refundFailed(Refund refund, long refundedAmount, Order now) {
@@ -288,7 +292,7 @@ public final class RefundReactions {
                 refund.providerReason(),
                 now.balance().ofPayer(),
                 terms.reference(),
- refund.decidedUnits());
+                refund.decidedUnits());
     }
 
     private static ImpossibleTransition impossible(SpecificRecord event, Refund refund, Order now) {

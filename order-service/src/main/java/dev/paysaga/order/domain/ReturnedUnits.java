@@ -33,7 +33,8 @@ final class ReturnedUnits {
 
     /** Whether a new refund could repeat the units of a failed one. */
     static boolean mayBeRepeated(Order now) {
-        return failed(now.refunds()).anyMatch(refund -> !refund.terms().restock().isEmpty());
+        return failed(now.refunds())
+                .anyMatch(refund -> !refund.terms().restock().isEmpty());
     }
 
     /** The units that no other request may name. */
@@ -73,7 +74,9 @@ final class ReturnedUnits {
         Units wanted = replaces == null ? named.minus(notYetRetried(now)) : beyondRetried(held, replaces, now);
         Units taken = Units.sum(
                 now.refunds().stream(),
-                other -> other.status().isOpen() && !other.holdsUnits() ? other.terms().restock() : other.restocked());
+                other -> other.status().isOpen() && !other.holdsUnits()
+                        ? other.terms().restock()
+                        : other.restocked());
         return wanted.min(new Units(Terms.units(now.soldLines())).minus(taken)).lines();
     }
 
@@ -89,12 +92,15 @@ final class ReturnedUnits {
                 .reduce(Units.sum(retried.stream(), Refund::restocked), Units::max);
         // Releases up to 0.7.0 restocked nothing for a refund that failed before it was completed.
         Units missed = Units.sum(
-                        failed(retried).filter(other -> other.decidedUnits() == null && retriedBy(other, now).isEmpty()),
+                        failed(retried)
+                                .filter(other -> other.decidedUnits() == null
+                                        && retriedBy(other, now).isEmpty()),
                         other -> other.terms().restock())
                 .minus(Units.sum(linked.stream(), Refund::restocked));
 
         Units named = Units.of(held.terms().restock());
-        boolean hasNewReturn = held.amount() > replaces.values().stream().mapToLong(Long::longValue).sum();
+        boolean hasNewReturn = held.amount()
+                > replaces.values().stream().mapToLong(Long::longValue).sum();
         boolean namesBoth = inStock.minus(named).isEmpty() && !named.equals(inStock);
         return (hasNewReturn && !namesBoth ? named : named.minus(inStock)).max(missed);
     }
@@ -130,7 +136,9 @@ final class ReturnedUnits {
                 }
             }
         }
-        return now.refunds().stream().filter(refund -> numbers.contains(refund.refundNo())).toList();
+        return now.refunds().stream()
+                .filter(refund -> numbers.contains(refund.refundNo()))
+                .toList();
     }
 
     private static Set<String> retriedBy(Refund refund, Order now) {
@@ -143,9 +151,10 @@ final class ReturnedUnits {
      * @return null if neither is certain
      */
     private static @Nullable Map<String, Long> replaces(Refund refund, Order now) {
-        return now.facts().refunds().get(refund.refundNo()) instanceof BalanceFacts.Purpose known && known.unclear() == 0
-                ? known.replaces()
-                : refund.terms().replaces();
+        if (!(now.facts().refunds().get(refund.refundNo()) instanceof BalanceFacts.Purpose known)) {
+            return refund.terms().replaces();
+        }
+        return known.unclear() == 0 ? known.replaces() : null;
     }
 
     private static Stream<Refund> failed(List<Refund> refunds) {
@@ -187,13 +196,16 @@ final class ReturnedUnits {
         }
 
         List<RestockLine> lines() {
-            return bySku.entrySet().stream().map(units -> new RestockLine(units.getKey(), units.getValue())).toList();
+            return bySku.entrySet().stream()
+                    .map(units -> new RestockLine(units.getKey(), units.getValue()))
+                    .toList();
         }
 
         private Units combine(Units other, BinaryOperator<Long> operator) {
             var result = new TreeMap<>(bySku);
             result.putAll(other.bySku);
-            result.replaceAll((sku, any) -> operator.apply(bySku.getOrDefault(sku, 0L), other.bySku.getOrDefault(sku, 0L)));
+            result.replaceAll(
+                    (sku, any) -> operator.apply(bySku.getOrDefault(sku, 0L), other.bySku.getOrDefault(sku, 0L)));
             return new Units(result);
         }
     }

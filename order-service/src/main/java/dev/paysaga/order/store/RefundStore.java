@@ -50,7 +50,11 @@ final class RefundStore {
             .bigint("most_returned", row -> row.refund().mostReturned())
             .text("replaces", row -> OrderJson.replaces(row.refund().terms().replaces()))
             .bool("by_operator", row -> row.refund().byOperator())
-.text("restocked", row -> row.refund().decidedUnits() instanceof List<RestockLine> units ? LinesJson.ofRefund(units) : null);
+            .text(
+                    "restocked",
+                    row -> row.refund().decidedUnits() instanceof List<RestockLine> units
+                            ? LinesJson.ofRefund(units)
+                            : null);
 
     private static final BatchStatement<RefundTransition> LOG = new BatchStatement<RefundTransition>("""
             insert into refund_events ({columns}, event_type, causation_id, actor_kind, actor)
@@ -117,6 +121,6 @@ final class RefundStore {
                 row.getBoolean("reported"),
                 row.getObject("most_returned", Long.class),
                 row.getBoolean("by_operator"),
-row.getString("restocked") instanceof String units ? LinesJson.readRefund(units) : null);
+                row.getString("restocked") instanceof String units ? LinesJson.readRefund(units) : null);
     }
 }

@@ -56,6 +56,7 @@ class ReturnedUnitsTest {
             card      | R 1, R completes, R fails, S 1, S was new, S completes                   | 2
             card      | R 1, R fails, S 1, S was new, S fails                                    | 2
             card      | R 1, R fails, S 1, S completes                                           | 1
+            card      | R 1 new, R completes, R fails, S 1 new, S is unclear, S completes        | 1
 
             # two returns
             card      | R 1 new, R completes, S 1 new, S completes                               | 2
@@ -105,7 +106,8 @@ class ReturnedUnitsTest {
 
         assertThat(shelf.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(teas);
         assertThat(order.refunds())
-                .allSatisfy(refund -> assertThat(refund.restocked()).isEqualTo(teas(shelf.getOrDefault(refund.refundNo(), 0L))));
+                .allSatisfy(refund ->
+                        assertThat(refund.restocked()).isEqualTo(teas(shelf.getOrDefault(refund.refundNo(), 0L))));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -113,7 +115,8 @@ class ReturnedUnitsTest {
     void a_failover_restores_the_requested_and_the_restocked_units(String method, String steps) {
         run(method, steps);
 
-        Order restored = RestoredOrder.of(paid(method), published, event -> event).order();
+        Order restored =
+                RestoredOrder.of(paid(method), published, event -> event).order();
 
         assertThat(units(restored)).isEqualTo(units(order));
     }
@@ -126,11 +129,14 @@ class ReturnedUnitsTest {
     private static Order paid(String method) {
         if (method.equals("wallet")) {
             var terms = new Terms(SHOP, "T-1", "wallet-1", "EUR", 900, TEAS, null, null, Map.of());
-            return new Order(ID, terms, OrderStatus.PAID, null, Set.of(Ack.STOCK_COMMITTED, Ack.PAYMENT_CAPTURED), List.of(), 1);
+            return new Order(
+                    ID, terms, OrderStatus.PAID, null, Set.of(Ack.STOCK_COMMITTED, Ack.PAYMENT_CAPTURED), List.of(), 1);
         }
         Order order = Reactions.place(ID, CardOrders.terms("AUTOMATIC", TEAS)).order();
         for (String step : List.of("PaymentAuthorized", "PaymentCaptured 900", "StockCommitted")) {
-            order = ((Outcome.Accepted) CardOrders.apply(step, order)).decision().order();
+            order = ((Outcome.Accepted) CardOrders.apply(step, order))
+                    .decision()
+                    .order();
         }
         return order;
     }
@@ -146,16 +152,19 @@ class ReturnedUnitsTest {
                 case "is void" -> receive(new RefundFailed(ID, SHOP, number, "EUR", amount, "REFUNDED_ELSEWHERE"));
                 case "is suspended" -> receive(new RefundSuspended(ID, SHOP, number, "EUR", amount, "ACCOUNT_BLOCKED"));
                 case "failed earlier" -> failUnderEarlierRelease(number);
-                case "was new" -> answer(number, Map.of());
-                case "was R" -> answer(number, Map.of("R", amount));
+                case "is unclear" -> report(number, Map.of(), amount);
+                case "was new" -> report(number, Map.of(), 0);
+                case "was R" -> report(number, Map.of("R", amount), 0);
                 default -> request(step.split(" "));
             }
         }
     }
 
     private void request(String[] words) {
-        Map<String, Long> replaces = words.length < 3 ? null : words[2].equals("new") ? Map.of() : Map.of(words[2], 100L);
-        var terms = new RefundTerms(words[0], words.length > 3 ? 200 : 100, null, teas(Long.parseLong(words[1])), replaces);
+        Map<String, Long> replaces =
+                words.length < 3 ? null : words[2].equals("new") ? Map.of() : Map.of(words[2], 100L);
+        var terms =
+                new RefundTerms(words[0], words.length > 3 ? 200 : 100, null, teas(Long.parseLong(words[1])), replaces);
         Outcome outcome = RefundReactions.request(terms, order);
         assertThat(outcome).isInstanceOf(Outcome.Accepted.class);
         apply(((Outcome.Accepted) outcome).decision());
@@ -176,11 +185,13 @@ class ReturnedUnitsTest {
     private void failUnderEarlierRelease(String number) {
         Refund failed = order.refund(number).orElseThrow().become(RefundStatus.FAILED, "PROVIDER_REFUSED");
         order = order.with(failed);
-        published.add(new OrderRefundFailed(ID, SHOP, "T-1", number, "EUR", 100L, requireNonNull(failed.failure()), null));
+        published.add(
+                new OrderRefundFailed(ID, SHOP, "T-1", number, "EUR", 100L, requireNonNull(failed.failure()), null));
     }
 
-    private void answer(String number, Map<String, Long> replaces) {
-        var facts = new RefundFacts(number, replaces.isEmpty() ? 100L : 0L, replaces, 0L, 0L, 0L, "GUESSED", false, false);
+    private void report(String number, Map<String, Long> replaces, long unclear) {
+        var facts = new RefundFacts(
+                number, replaces.isEmpty() ? 100L : 0L, replaces, 0L, unclear, 0L, "GUESSED", false, false);
         receive(new PaymentBalanceChanged(ID, SHOP, "EUR", 0L, 0L, 0L, 0L, 0L, List.of(), 1, List.of(facts)));
     }
 

@@ -213,7 +213,10 @@ final class ConsoleRecordsTest {
                                         "restock",
                                         record(classes, "order", "LinesJson$Restock")
                                                 .array())
-.with("restocked", record(classes, "order", "LinesJson$Restock").array()))
+                                .with(
+                                        "restocked",
+                                        record(classes, "order", "LinesJson$Restock")
+                                                .array()))
                 .with(
                         "reservations",
                         sections.get("reservations")

@@ -188,7 +188,8 @@ public record Card(
         /** Through RefundPurpose, whose map is sorted. */
         private static UUID digest(List<RefundFacts> facts) {
             String text = facts.stream()
-                    .map(refund -> RefundPurpose.of(refund) + " " + refund.getOwed() + (refund.getWaiting() == null ? "" : " waiting"))
+                    .map(refund -> RefundPurpose.of(refund) + " " + refund.getOwed()
+                            + (refund.getWaiting() == null ? "" : " waiting"))
                     .collect(Collectors.joining());
             return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
         }

@@ -53,7 +53,9 @@ public enum CardWait {
     public static boolean awaitsOperator(Payment payment) {
         Card card = payment.requireCard();
         List<CardCall> open = card.openCalls();
-        return card.has(Card.Fact.MISMATCH) || !open.isEmpty() && open.stream().allMatch(call -> call.reported() || CardCalls.waitsForAnswer(call, payment));
+        return card.has(Card.Fact.MISMATCH)
+                || !open.isEmpty()
+                        && open.stream().allMatch(call -> call.reported() || CardCalls.waitsForAnswer(call, payment));
     }
 
     /** Whether to inquire right after this event. A cancellation brings back the work order of an overdue payment. */

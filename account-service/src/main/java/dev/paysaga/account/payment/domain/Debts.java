@@ -127,7 +127,9 @@ final class Debts {
      */
     static void excludeAcceptedExcess(CardChange change) {
         Card.Debt last = last(change);
-        if (last.open() || last.owedToPayer() >= 0 || last.owedToPayer() != change.balance().unsettled()) {
+        if (last.open()
+                || last.owedToPayer() >= 0
+                || last.owedToPayer() != change.balance().unsettled()) {
             return;
         }
         RefundDebts debts = change.debts();

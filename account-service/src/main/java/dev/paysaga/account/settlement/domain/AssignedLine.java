@@ -50,7 +50,8 @@ public record AssignedLine(UUID lineId, String text) {
                 .filter(hit -> folded.startsWith(Words.folded(hit.reference()), hit.start()))
                 .map(Hit::reference)
                 .collect(Collectors.toSet());
-        Set<List<String>> taken = exact.stream().map(AssignedLine::lettersAndDigits).collect(Collectors.toSet());
+        Set<List<String>> taken =
+                exact.stream().map(AssignedLine::lettersAndDigits).collect(Collectors.toSet());
         return whole.stream()
                 .sorted(Comparator.comparingInt(Hit::start).thenComparing(Hit::reference))
                 .map(Hit::reference)

@@ -251,7 +251,8 @@ class RefundDebtsTest {
 
         play("shop s 200");
 
-        assertThat(open().detail()).startsWith("The payer is waiting: your answer decides whether to send s (2.00 EUR).");
+        assertThat(open().detail())
+                .startsWith("The payer is waiting: your answer decides whether to send s (2.00 EUR).");
         assertThat(CardWait.awaitsOperator(story.payment)).isTrue();
     }
 
@@ -262,8 +263,8 @@ class RefundDebtsTest {
         play("shop r 300, fails r, WRITE_OFF, unseen shop s 300");
         Card card = story.payment.requireCard();
         var guess = new RefundPurpose("s", 0, Map.of("r", 300L), 0, 300, RefundPurpose.Basis.GUESSED, false, false, 0);
-        story.payment = story.payment.withCard(card.with(
-                card.purposes().with(List.of(card.purposes().refunds().getFirst(), guess)), card.calls()));
+        story.payment = story.payment.withCard(
+                card.with(card.purposes().with(List.of(card.purposes().refunds().getFirst(), guess)), card.calls()));
 
         play("-, " + answer);
 

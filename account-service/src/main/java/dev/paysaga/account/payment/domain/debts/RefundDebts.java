@@ -102,7 +102,8 @@ public final class RefundDebts {
 
     /** All new returns and accepted excesses, less waivers. */
     long granted() {
-        return all().mapToLong(purpose -> own(purpose) + purpose.accepted() - purpose.waived()).sum();
+        return all().mapToLong(purpose -> own(purpose) + purpose.accepted() - purpose.waived())
+                .sum();
     }
 
     /** Negative if the debt was made good more than once. */
@@ -278,7 +279,8 @@ public final class RefundDebts {
         RefundDebts others = without(List.of(refundNo));
         boolean certain = !others.hasHistory()
                 || amount == balance.taken() - others.returning() && others.question() == null && others.isUntouched();
-        var purpose = RefundPurpose.of(refundNo, amount, certain ? others.spread(amount) : Map.of(), Basis.ASSUMED, byStaff);
+        var purpose =
+                RefundPurpose.of(refundNo, amount, certain ? others.spread(amount) : Map.of(), Basis.ASSUMED, byStaff);
         return others.with(Stream.of(certain ? purpose : purpose.asUnclear()));
     }
 
@@ -363,7 +365,8 @@ public final class RefundDebts {
     /** Whether this request must not be sent before staff have answered. A new return that is trusted never waits. */
     public boolean waits(String refundNo) {
         RefundPurpose purpose = purposes.get(refundNo);
-        boolean mayRepeat = purpose != null && (purpose.basis() == Basis.GUESSED || !purpose.replaces().isEmpty());
+        boolean mayRepeat = purpose != null
+                && (purpose.basis() == Basis.GUESSED || !purpose.replaces().isEmpty());
         if (!(mayRepeat && refunds.get(refundNo) instanceof RefundState state && state.isOpenRequest())) {
             return false;
         }

@@ -65,11 +65,13 @@ public record RefundPurpose(
     }
 
     RefundPurpose replacing(Map<String, Long> next, long stillUnclear) {
-        return new RefundPurpose(refundNo, amount() - sum(next), next, waived, stillUnclear, basis, byStaff, withheld, accepted);
+        return new RefundPurpose(
+                refundNo, amount() - sum(next), next, waived, stillUnclear, basis, byStaff, withheld, accepted);
     }
 
     RefundPurpose waiving(long more) {
-        return new RefundPurpose(refundNo, newReturn, replaces, waived + more, unclear, basis, byStaff, withheld, accepted);
+        return new RefundPurpose(
+                refundNo, newReturn, replaces, waived + more, unclear, basis, byStaff, withheld, accepted);
     }
 
     /** Staff are asked about its new return, if it has one. What it names stands. */

@@ -97,7 +97,8 @@ final class FailedRefundClient {
         List<Attempt> failed = failed();
         Attempt first = returns.attempts().getFirst();
         if (failed.contains(first)
-                && returns.attempts().stream().noneMatch(own -> own.sender() == program && own.item().equals(FIRST_ITEM))) {
+                && returns.attempts().stream()
+                        .noneMatch(own -> own.sender() == program && own.item().equals(FIRST_ITEM))) {
             // Like the shop guide's code, it has no record of the refund that staff made.
             refundNew(add(FIRST_ITEM, first.amount(), program, true));
         } else if (program == Sender.SHOP_WITHOUT_REPLACES) {

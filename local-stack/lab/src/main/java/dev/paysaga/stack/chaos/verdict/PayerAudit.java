@@ -80,7 +80,10 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
             return attempt.sender() == Sender.SHOP_WITHOUT_REPLACES && history.settled(Action.PAY_OUT) > 0;
         }
         if (attempt.sender() != Sender.OPERATOR && !attempt.retry() && history.wasWithheld(attempt)) {
-            return attempts().stream().anyMatch(other -> !other.retry() && !other.equals(attempt) && other.item().equals(attempt.item()));
+            return attempts().stream()
+                    .anyMatch(other -> !other.retry()
+                            && !other.equals(attempt)
+                            && other.item().equals(attempt.item()));
         }
         return history.questions().findAny().isPresent()
                 || history.settled(Action.PAY_OUT) + history.settled(Action.WRITE_OFF) > 0
@@ -108,12 +111,15 @@ record PayerAudit(List<Books.Entry> pages, boolean canceled, RefundHistory histo
     /** What staff have accepted, as far as items are still paid twice. It offsets no debt. */
     private long acceptedExcess() {
         long accepted = history.workOrders().stream()
-                .filter(workOrder -> workOrder.kind() == WorkOrderKind.REPAID_TWICE && Action.WRITE_OFF.name().equals(workOrder.action()))
+                .filter(workOrder -> workOrder.kind() == WorkOrderKind.REPAID_TWICE
+                        && Action.WRITE_OFF.name().equals(workOrder.action()))
                 .mapToLong(WorkOrder::amount)
                 .sum();
         var excess = new HashMap<String, Long>();
         prices().forEach((item, price) -> excess.put(item, -price));
-        history.returns().entries().forEach(entry -> given(entry).forEach((item, part) -> excess.merge(item, part, Long::sum)));
+        history.returns()
+                .entries()
+                .forEach(entry -> given(entry).forEach((item, part) -> excess.merge(item, part, Long::sum)));
         return canceled ? 0 : Math.min(accepted, CardAudit.sum(excess.values(), part -> Math.max(0, part)));
     }
 

@@ -77,7 +77,8 @@ record RefundHistory(
 
     /** Whether account-service has failed it as a duplicate. */
     boolean wasWithheld(Attempt attempt) {
-        return requests.get(attempt.number()) instanceof Request request && request.reason().equals("REFUNDED_ELSEWHERE");
+        return requests.get(attempt.number()) instanceof Request request
+                && request.reason().equals("REFUNDED_ELSEWHERE");
     }
 
     private Stream<Books.Refund> made(Attempt attempt) {
