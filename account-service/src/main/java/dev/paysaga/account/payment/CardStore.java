@@ -69,7 +69,7 @@ public final class CardStore {
     private static final BatchStatement<Call> SAVE_CALLS = new BatchStatement<Call>("""
             insert into provider_calls ({columns}) select * from unnest({arrays})
             on conflict (order_id, call_id) do update
-            set amount = excluded.amount,
+            set amount = excluded.amount, planned_at = excluded.planned_at,
                 state = excluded.state, open = excluded.open, sends = excluded.sends, first_sent_at = excluded.first_sent_at,
                 key_spent = excluded.key_spent, refusal = excluded.refusal, reported = excluded.reported,
                 last_status = excluded.last_status, request_id = excluded.request_id, detail = excluded.detail

@@ -43,7 +43,10 @@ public final class CardCalls {
         return active(payment).stream().anyMatch(call -> call.kind() == Kind.REFUND && call.state() != State.ACCEPTED);
     }
 
-    /** Must precede each snapshot, which would fail a refund that an operator gave up as unsent. A lost database may have sent it. */
+    /**
+     * Must precede each snapshot, which would fail a refund that an operator gave up as unsent. A lost database may have sent it. It has
+     * not sent one that had to wait even by what this database knows.
+     */
     public static Decision beforeSnapshot(Payment payment, PaymentAccounts accounts, CallRules rules) {
         var change = new CardChange(payment, accounts);
         for (CardCall call : change.openCalls()) {
@@ -51,6 +54,8 @@ public final class CardCalls {
                     && Reasons.RETURNED_TO_MERCHANT.equals(call.refusal())
                     && rules.predatesRestore(call)) {
                 change.put(call.sent(call.plannedAt()).stopped());
+            } else if (call.state() == State.PLANNED && waitsForAnswer(call, payment)) {
+                change.put(call.plannedAgain(CardCall.AFTER_ANSWER));
             }
         }
         return change.decision();
