@@ -101,12 +101,12 @@ class InventoryServiceIT {
 
         for (String refundNo : List.of("late", "early")) {
             var failed = new OrderRefundFailed(order, merchant, "T-1", refundNo, "EUR", 100L, "PROVIDER_REFUSED", null);
-            failed.setRestocked(tea);
+            failed = OrderRefundFailed.newBuilder(failed).setRestocked(tea).build();
             publish(failed);
         }
         publish(new OrderRefunded(order, merchant, "T-1", "ordinary", "EUR", 100L, 100L, null));
         var held = new OrderRefunded(order, merchant, "T-1", "held", "EUR", 100L, 200L, null);
-        held.setRestocked(tea);
+        held = OrderRefunded.newBuilder(held).setRestocked(tea).build();
         publish(held);
         awaitAnnounced("StockReserved", "StockCommitted", "StockRestocked", "StockRestocked", "StockRestocked");
 

@@ -235,8 +235,10 @@ class ReactionsTest {
             UNSEEN    | R2     | 1    | impossible
             """)
     void a_failed_refund_restocks_like_a_completed_one(String status, String refundNo, long teas, String after) {
-        var failed = new OrderRefundFailed(ORDER, MERCHANT, "T-1", refundNo, "EUR", 300L, "PROVIDER_REFUSED", null);
-        failed.setRestocked(teas == 0 ? List.of() : List.of(new RestockLine("tea", teas)));
+        var plain = new OrderRefundFailed(ORDER, MERCHANT, "T-1", refundNo, "EUR", 300L, "PROVIDER_REFUSED", null);
+        var failed = OrderRefundFailed.newBuilder(plain)
+                .setRestocked(teas == 0 ? List.of() : List.of(new RestockLine("tea", teas)))
+                .build();
         var now = new Reactions.State(reservation(status), oneTeaReturnedByR1(reservation(status)), shelves("4/0"));
 
         if (after.equals("impossible")) {

@@ -56,7 +56,9 @@ class ReactionsTest {
     @Test
     void the_webhook_of_a_failed_refund_has_the_restocked_units() {
         var failed = new OrderRefundFailed(ORDER, "m", "T-1", "R1", "EUR", 300L, "PROVIDER_REFUSED", null);
-        failed.setRestocked(List.of(new RestockLine("tea", 1L)));
+        failed = OrderRefundFailed.newBuilder(failed)
+                .setRestocked(List.of(new RestockLine("tea", 1L)))
+                .build();
 
         WebhookEvent webhook = WebhookEvent.of(Reactions.on(failed), 1, Instant.EPOCH, WebhookEvent.OrderMoney.NONE);
 
