@@ -300,6 +300,8 @@ operations:
     messages:
       - $ref: '#/channels/orderEvents/messages/OrderConfirmed'
       - $ref: '#/channels/orderEvents/messages/OrderPlaced'
+      - $ref: '#/channels/orderEvents/messages/OrderRefundFailed'
+      - $ref: '#/channels/orderEvents/messages/OrderRefunded'
   accountSendsAccountCompensations:
     action: send
     channel:
@@ -775,7 +777,7 @@ components:
             }, {
               "name" : "promised",
               "type" : "long",
-              "doc" : "All new returns less what staff have waived; 0 until a failed refund has left a debt."
+              "doc" : "All new returns and accepted excesses, less what staff have waived; 0 until a failed refund has left a debt."
             }, {
               "name" : "unintended",
               "type" : "long",
@@ -841,7 +843,7 @@ components:
                   }, {
                     "name" : "unclear",
                     "type" : "long",
-                    "doc" : "The part of its amount whose purpose is only a guess, until staff have answered."
+                    "doc" : "The part of its amount about which staff have yet to answer. It counts as a new return until then."
                   }, {
                     "name" : "owed",
                     "type" : "long",
@@ -852,7 +854,7 @@ components:
                       "type" : "string",
                       "avro.java.string" : "String"
                     },
-                    "doc" : "How its purpose is known: STATED, ASSUMED (no refund had failed before it, or it refunds all the rest), GUESSED (also after staff have answered), or UNTRACKED (it failed under a release that recorded no debt for it)."
+                    "doc" : "How its purpose is known: STATED, ASSUMED (no refund had failed before it, or it refunds all the rest), GUESSED (staff are asked, or have answered), or UNTRACKED (it failed under a release that recorded no debt for it)."
                   }, {
                     "name" : "byStaff",
                     "type" : "boolean",
@@ -861,6 +863,16 @@ components:
                     "name" : "withheld",
                     "type" : "boolean",
                     "doc" : "Whether Paysaga did not send it, because it could have made a debt good twice."
+                  }, {
+                    "name" : "waiting",
+                    "type" : [ "null", "boolean" ],
+                    "doc" : "True while Paysaga does not send it, because staff have yet to answer; otherwise null.",
+                    "default" : null
+                  }, {
+                    "name" : "accepted",
+                    "type" : [ "null", "long" ],
+                    "doc" : "What was paid for it beyond its new return, as far as staff have accepted that. Null from releases up to 0.7.0.",
+                    "default" : null
                   } ]
                 }
               } ],
@@ -1299,7 +1311,7 @@ components:
           }
     StockRestocked:
       name: StockRestocked
-      summary: 'Units of a completed refund are back on the shelf.'
+      summary: 'Units of a completed or failed refund are back on the shelf.'
       contentType: application/avro
       headers:
         $ref: '#/components/schemas/Headers'
@@ -1310,7 +1322,7 @@ components:
             "type" : "record",
             "name" : "StockRestocked",
             "namespace" : "dev.paysaga.events",
-            "doc" : "Units of a completed refund are back on the shelf.",
+            "doc" : "Units of a completed or failed refund are back on the shelf.",
             "fields" : [ {
               "name" : "orderId",
               "type" : {
@@ -2315,6 +2327,14 @@ components:
               "type" : [ "null", "boolean" ],
               "doc" : "True if an operator requested it; null if the merchant's program did.",
               "default" : null
+            }, {
+              "name" : "heldRestock",
+              "type" : [ "null", {
+                "type" : "array",
+                "items" : "RestockLine"
+              } ],
+              "doc" : "The units that the merchant named, if they may repeat those of a failed refund. `restock` is then empty, and OrderRefunded or OrderRefundFailed has the units to restock. Null otherwise.",
+              "default" : null
             } ]
           }
     OrderRejected:
@@ -2988,6 +3008,30 @@ components:
               } ],
               "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
               "default" : null
+            }, {
+              "name" : "restocked",
+              "type" : [ "null", {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RestockLine",
+                  "doc" : "Units of one product that a refund puts back on the shelf.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units that come back; at least 1."
+                  } ]
+                }
+              } ],
+              "doc" : "The units that inventory puts back for this refund, if its RefundRequested has `heldRestock`. Null otherwise: RefundCompleted has them.",
+              "default" : null
             } ]
           }
     OrderRefundFailed:
@@ -3112,6 +3156,30 @@ components:
                 "avro.java.string" : "String"
               } ],
               "doc" : "The order's reference; null without one, and in events of releases up to 0.5.0.",
+              "default" : null
+            }, {
+              "name" : "restocked",
+              "type" : [ "null", {
+                "type" : "array",
+                "items" : {
+                  "type" : "record",
+                  "name" : "RestockLine",
+                  "doc" : "Units of one product that a refund puts back on the shelf.",
+                  "fields" : [ {
+                    "name" : "sku",
+                    "type" : {
+                      "type" : "string",
+                      "avro.java.string" : "String"
+                    },
+                    "doc" : "The merchant's name of the product."
+                  }, {
+                    "name" : "quantity",
+                    "type" : "long",
+                    "doc" : "Units that come back; at least 1."
+                  } ]
+                }
+              } ],
+              "doc" : "The units that inventory puts back for this refund, unless it did so when the refund was completed. Null if the refund concerns no units, and in events of releases up to 0.7.0.",
               "default" : null
             } ]
           }
