@@ -18,6 +18,8 @@ final class HelpTest {
                 .containsSubsequence("Try it:", "demo", "Keep the books:", "journal")
                 .doesNotContain("Other:");
         assertThat(paysaga.getSubcommands().keySet())
+                // Only docker-compose.yml runs it.
+                .filteredOn(name -> !name.equals("narrate"))
                 .allSatisfy(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
     }
 

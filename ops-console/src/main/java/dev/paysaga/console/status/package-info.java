@@ -1,7 +1,7 @@
 /**
  * Watches the installation: the address {@code /status}, and the work orders for backups and disk space. Start at {@code StatusJobs}.
  *
- * <p>Uses: client, page, recording, system
+ * <p>Uses: client, page, recording, shared, system
  *
  * <p>Owns: backup_status
  */
