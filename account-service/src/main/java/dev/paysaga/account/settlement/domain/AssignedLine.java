@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,17 +47,13 @@ public record AssignedLine(UUID lineId, String text) {
                 .filter(hit -> hits.stream().noneMatch(hit::isPartOf))
                 .toList();
         String folded = Words.folded(text);
-        Set<String> exact = whole.stream()
-                .filter(hit -> folded.startsWith(Words.folded(hit.reference()), hit.start()))
-                .map(Hit::reference)
-                .collect(Collectors.toSet());
-        Set<List<String>> taken =
-                exact.stream().map(AssignedLine::lettersAndDigits).collect(Collectors.toSet());
+        Predicate<Hit> exact = hit -> folded.startsWith(Words.folded(hit.reference()), hit.start());
+        Set<List<String>> taken = whole.stream().filter(exact).map(hit -> lettersAndDigits(hit.reference())).collect(Collectors.toSet());
         return whole.stream()
+                .filter(exact.or(hit -> !taken.contains(lettersAndDigits(hit.reference()))))
                 .sorted(Comparator.comparingInt(Hit::start).thenComparing(Hit::reference))
                 .map(Hit::reference)
                 .distinct()
-                .filter(reference -> exact.contains(reference) || !taken.contains(lettersAndDigits(reference)))
                 .toList();
     }
 
