@@ -21,7 +21,8 @@ public record Release(String version, String commit) {
                 new Release("0.3.0", "60739de45511a2c3d31a6edd67c08c4b3bbccd75"),
                 new Release("0.4.0", "26f92f2c1d7e59abc78a50bacc773b9284d558ec"),
                 new Release("0.5.0", "3c62ea11197d4fb2c610e81ed9a555a47d37d4f2"),
-                new Release("0.6.0", "e4a895d4dee6fa7b0bb3900097ebf551d7ddae51"));
+                new Release("0.6.0", "e4a895d4dee6fa7b0bb3900097ebf551d7ddae51"),
+                new Release("0.7.0", "a362b85a05e72579c03508336e63d0a20522c028"));
     }
 
     static Release of(String version) {

@@ -164,8 +164,8 @@ final class ReleasedDataIT {
 
     /** The expected values are those that the release itself returns. */
     @Nested
-    @Tag("rules")
-    final class Release060 extends WithCardsAndStatements {
+    @Tag("upgrade")
+    final class Release060 extends WithDebtsAndInvoices {
         Release060() {
             super("0.6.0");
         }
@@ -326,43 +326,107 @@ final class ReleasedDataIT {
             assertThat(values(asMerchant("inventory", "/v1/reservations/" + order), "status"))
                     .isEqualTo("COMMITTED");
         }
+    }
 
-        private JsonNode bankLine(String text) throws Exception {
-            return asOperator("account", "/v1/statement-sources/bank/lines?limit=100")
-                    .path("lines")
-                    .valueStream()
-                    .filter(line -> values(line, "text").equals(text))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError("No bank line has the text " + text));
+    /** The expected values are those that the release itself returns. {@link ReleasedQuestionsIT} continues its unclear refunds. */
+    @Nested
+    @Tag("rules")
+    final class Release070 extends WithDebtsAndInvoices {
+        Release070() {
+            super("0.7.0");
         }
 
-        private JsonNode candidates(String text) throws Exception {
-            return asOperator(
-                    "account",
-                    "/v1/statement-lines/" + values(bankLine(text), "lineId") + "/candidates?account=acme/shop");
+        @Override
+        List<String> provenSources() {
+            return List.of("bank PROVEN 35500", "stripe PROVEN 10510");
         }
 
-        private JsonNode openWorkOrder(String aggregateId) throws Exception {
-            JsonNode open = asOperator("account", "/v1/work-orders?status=OPEN&aggregateId=" + aggregateId)
-                    .path("workOrders");
-            assertThat(open).hasSize(1);
-            return open.get(0);
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            # order            | its last refund: status, amount, owed, unclear, replaces | returned, owed | work order
+            sent-retry         | COMPLETED 300 0 300 {"R-1":300} | 300 0   | REFUND_UNCLEAR 300
+            withheld-duplicate | FAILED 300 0 300 {"R-1":300}    | 300 0   | REFUND_UNCLEAR 300
+            unsent-retry       | REQUESTED 300 0 300 {"R-1":300} | 0 300   | REFUND_UNCLEAR 300
+            unsent-new         | REQUESTED 200 0 200 {}          | 300 200 | REFUND_UNCLEAR 200
+            unsent-duplicate   | REQUESTED 300 0 300 {"R-1":300} | 300 300 | REFUND_UNCLEAR 300
+            restock-failed     | FAILED 500 500 0 {}             | 0 500   | REFUND_OWED 500
+            restock-refused    | FAILED 500 500 0 {}             | 0 500   | REFUND_OWED 500
+            """)
+        void each_refund_keeps_its_question_or_its_debt(String number, String refund, String balance, String workOrder)
+                throws Exception {
+            String order = "/v1/orders/" + services.orderId(number);
+
+            assertThat(asMerchant("order", order + "/refunds").path("refunds"))
+                    .map(each -> values(each, "status", "amount", "owed", "unclear", "replaces"))
+                    .endsWith(refund);
+            assertThat(values(asMerchant("order", order).path("payerBalance"), "returned", "owedToPayer"))
+                    .isEqualTo(balance);
+            assertThat(values(openWorkOrder(services.orderId(number)), "kind", "subject/amount"))
+                    .isEqualTo(workOrder);
         }
 
-        private JsonNode asMerchant(String service, String path) throws Exception {
-            return json(get(service, path, TestTokens.token("acme", "accounts:read", "orders:read")));
+        @Test
+        void an_excess_that_staff_have_accepted_stays_accepted() throws Exception {
+            String order = services.orderId("repaid-twice-accepted");
+
+            assertThat(asOperator("account", "/v1/work-orders?kind=REPAID_TWICE&aggregateId=" + order)
+                            .path("workOrders"))
+                    .map(workOrder -> values(workOrder, "status", "action", "actor", "subject/amount"))
+                    .containsExactly("RESOLVED WRITE_OFF alice 300");
+            assertThat(values(asMerchant("order", "/v1/orders/" + order), "payerBalance/returned"))
+                    .isEqualTo("600");
         }
 
-        private JsonNode asOperator(String service, String path) throws Exception {
-            return json(get(service, path, operator()));
+        @ParameterizedTest
+        @CsvSource({"restock-failed, 1", "restock-refused, 0", "kafka-refunded, 2"})
+        void only_a_refund_that_had_completed_has_restocked(String number, int units) throws Exception {
+            JsonNode reservation = asMerchant("inventory", "/v1/reservations/" + services.orderId(number));
+
+            assertThat(reservation.path("restocked").findValues("quantity").stream()
+                            .mapToInt(JsonNode::asInt)
+                            .sum())
+                    .isEqualTo(units);
         }
 
-        /** The members at these paths, separated by spaces. */
-        private static String values(JsonNode node, String... paths) {
-            return Stream.of(paths)
-                    .map(path -> node.requiredAt("/" + path))
-                    .map(value -> value.isString() ? value.asString() : value.toString())
-                    .collect(Collectors.joining(" "));
+        @ParameterizedTest
+        @CsvSource({"kafka-canceled, CANCELED 0 0", "kafka-captured, PAID 1000 0", "kafka-refunded, REFUNDED 600 600"})
+        void a_request_from_kafka_keeps_its_effect(String number, String outcome) throws Exception {
+            JsonNode order = asMerchant("order", "/v1/orders/" + services.orderId(number));
+
+            assertThat(values(order, "status", "payerBalance/taken", "payerBalance/returned"))
+                    .isEqualTo(outcome);
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            INV-201 first installment  | INV-201 2000
+            INV-201 second installment | INV-201 4000
+            INV-202 INV-203            | INV-202 6000, INV-203 4000
+            INV-205 first half         | INV-205 3000
+            INV-206 first half         | INV-206 3000
+            Down payment               | INV-208 2000
+            """)
+        void an_assigned_line_keeps_its_shares(String text, String shares) throws Exception {
+            JsonNode stored =
+                    asOperator("account", "/v1/statement-lines/" + values(bankLine(text), "lineId") + "/shares");
+
+            assertThat(values(stored, "account", "basis")).isEqualTo("acme/shop STATED");
+            assertThat(stored.path("shares"))
+                    .map(share -> values(share, "reference", "amount"))
+                    .containsExactlyInAnyOrder(shares.split(", "));
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            INV-201 | CANCELED PAID_ANOTHER_WAY 6000, CANCELED REPLACED 6000
+            INV-204 | CANCELED MARK_REMOVED 6000, CANCELED REPLACED 6000
+            INV-205 | STOCK_RESERVED null 3000, CANCELED REPLACED 6000
+            INV-206 | PAID null 3000, CANCELED REPLACED 6000
+            """)
+        void an_invoice_keeps_its_mark_or_the_order_for_its_rest(String reference, String orders) throws Exception {
+            assertThat(asMerchant("order", "/v1/orders?reference=" + reference).path("orders"))
+                    .map(order -> values(order, "status", "reason", "amount"))
+                    .containsExactly(orders.split(", "));
         }
     }
 
@@ -649,6 +713,51 @@ final class ReleasedDataIT {
                     .POST(BodyPublishers.ofString(file))
                     .build();
             return json(http.send(request, BodyHandlers.ofString()));
+        }
+    }
+
+    abstract static class WithDebtsAndInvoices extends WithCardsAndStatements {
+
+        WithDebtsAndInvoices(String version) {
+            super(version);
+        }
+
+        JsonNode bankLine(String text) throws Exception {
+            return asOperator("account", "/v1/statement-sources/bank/lines?limit=100")
+                    .path("lines")
+                    .valueStream()
+                    .filter(line -> values(line, "text").equals(text))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("No bank line has the text " + text));
+        }
+
+        JsonNode candidates(String text) throws Exception {
+            return asOperator(
+                    "account",
+                    "/v1/statement-lines/" + values(bankLine(text), "lineId") + "/candidates?account=acme/shop");
+        }
+
+        JsonNode openWorkOrder(String aggregateId) throws Exception {
+            JsonNode open = asOperator("account", "/v1/work-orders?status=OPEN&aggregateId=" + aggregateId)
+                    .path("workOrders");
+            assertThat(open).hasSize(1);
+            return open.get(0);
+        }
+
+        JsonNode asMerchant(String service, String path) throws Exception {
+            return json(get(service, path, TestTokens.token("acme", "accounts:read", "orders:read")));
+        }
+
+        JsonNode asOperator(String service, String path) throws Exception {
+            return json(get(service, path, operator()));
+        }
+
+        /** The members at these paths, separated by spaces. */
+        static String values(JsonNode node, String... paths) {
+            return Stream.of(paths)
+                    .map(path -> node.requiredAt("/" + path))
+                    .map(value -> value.isString() ? value.asString() : value.toString())
+                    .collect(Collectors.joining(" "));
         }
     }
 

@@ -32,6 +32,12 @@ record ReleasedDatabase(List<Table> tables) {
     /** Transaction ids are valid only in the server that created them, so the new server assigns its own. */
     private static final String TRANSACTION = "tx";
 
+    /** Topic ids are valid only in the broker that created them. A position without one takes the new broker's id. */
+    private static final String TOPIC_ID = "topic_id";
+
+    /** The tables whose identity column is {@code id}. In the others, it is {@code seq}. */
+    private static final Set<String> NUMBERED_BY_ID = Set.of("allowance_uses", "invoice_checks");
+
     /** A migration inserts a first row into these tables. The recorded rows replace it. */
     private static final Set<String> FILLED_BY_MIGRATIONS = Set.of("order_pass", "order_backfill", "relay_periods");
 
@@ -134,7 +140,7 @@ record ReleasedDatabase(List<Table> tables) {
         try (Connection connection = database.dataSource().getConnection()) {
             for (Table table : tables) {
                 if (!table.name().equals(HISTORY)) {
-                    copy(connection, table.without(TRANSACTION));
+                    copy(connection, table.without(TRANSACTION).without(TOPIC_ID));
                 }
             }
             try (var statement = connection.createStatement()) {
@@ -158,7 +164,7 @@ record ReleasedDatabase(List<Table> tables) {
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
                 .copyIn("copy " + table.name() + " (" + columns + ") from stdin", new StringReader(rows));
-        String identity = table.name().equals("allowance_uses") ? "id" : "seq";
+        String identity = NUMBERED_BY_ID.contains(table.name()) ? "id" : "seq";
         if (table.columns().contains(identity)) {
             try (var statement = connection.createStatement()) {
                 statement.execute(
