@@ -89,20 +89,28 @@ data:
     database=paysaga_$SERVICE
     app_password=$(cat "/run/secrets/paysaga/$app")
 
+    # Written once the roles have the current passwords. Until then a login would fail, and PostgreSQL would log it as FATAL.
+    done=$PGDATA/paysaga-roles
+
+    # PostgreSQL also logs a connection that comes while it starts.
+    grep --quiet '^ready' "$PGDATA/postmaster.pid"
     # By TCP: while the image prepares an empty database, the server listens on its socket only.
     pg_isready --quiet --host 127.0.0.1 --username postgres
-    if PGPASSWORD=$app_password psql --host 127.0.0.1 --username "$app" --dbname "$database" --command '' 2> /dev/null; then
+    if [ "$done" -nt "/run/secrets/paysaga/$relay" ] &&
+        PGPASSWORD=$app_password psql --host 127.0.0.1 --username "$app" --dbname "$database" --command '' 2> /dev/null; then
         exit
     fi
 
     # The image lets other containers in after it has made the database's files, if it gets that far.
-    grep --quiet '^host all all all ' "$PGDATA/pg_hba.conf" || printf '\nhost all all all scram-sha-256\n' >> "$PGDATA/pg_hba.conf"
+    if ! grep --quiet '^host all all all ' "$PGDATA/pg_hba.conf"; then
+        printf '\nhost all all all scram-sha-256\n' >> "$PGDATA/pg_hba.conf"
+        pg_ctl reload --silent
+    fi
 
     # The service can log in once the last statement has run.
     psql --set ON_ERROR_STOP=1 --username postgres --dbname postgres --quiet \
         --set app="$app" --set relay="$relay" --set database="$database" \
         --set app_password="$app_password" --set relay_password="$(cat "/run/secrets/paysaga/$relay")" << 'SQL'
-    select pg_reload_conf() \g /dev/null
     select format('create role %I', missing) from unnest(array[:'app', :'relay']) missing
      where not exists (select from pg_roles where rolname = missing) \gexec
     alter role :app login password :'app_password';
@@ -113,9 +121,10 @@ data:
     grant connect on database :database to :relay;
     alter database :database allow_connections true;
     SQL
+    touch "$done"
 kind: ConfigMap
 metadata:
-  name: database-roles-kc5k6ct272
+  name: database-roles-hc994g7g62
   namespace: paysaga
 ---
 apiVersion: v1
@@ -1290,7 +1299,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-kc5k6ct272
+          name: database-roles-hc994g7g62
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1413,7 +1422,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-kc5k6ct272
+          name: database-roles-hc994g7g62
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1536,7 +1545,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-kc5k6ct272
+          name: database-roles-hc994g7g62
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1774,7 +1783,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-kc5k6ct272
+          name: database-roles-hc994g7g62
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1897,7 +1906,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-kc5k6ct272
+          name: database-roles-hc994g7g62
         name: roles
   volumeClaimTemplates:
   - metadata:

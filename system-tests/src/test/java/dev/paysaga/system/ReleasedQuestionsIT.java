@@ -11,12 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Staff answer the questions about unclear refunds that release 0.7.0 left open: see its README under {@code src/test/resources/data}.
- *
- * <p>This build may send an unsent refund before its answer or after it, or fail it so that the shop retries. The tests accept each of
- * these, and compare what the sandbox has paid in the end.
- */
+/** Staff answer the questions about unclear refunds that release 0.7.0 left open: see its README under {@code src/test/resources/data}. */
 @Tag("upgrade")
 final class ReleasedQuestionsIT extends ContinuedRelease {
 
@@ -38,6 +33,17 @@ final class ReleasedQuestionsIT extends ContinuedRelease {
                 .contains("R-3 FAILED");
         assertThat(paidByProvider(number)).as("R-2 alone").isEqualTo("300");
         assertThat(debt(number)).isEqualTo("REFUND_UNCLEAR 300");
+    }
+
+    @Order(1)
+    @ParameterizedTest
+    @ValueSource(strings = {"unsent-duplicate", "unsent-new"})
+    void an_unsent_refund_after_a_settled_debt_waits_despite_its_guess(String number) throws Exception {
+        inquire(number);
+
+        eventually(() -> assertThat(refunds(number).getLast().path("waiting").asBoolean())
+                .isTrue());
+        assertThat(paidByProvider(number)).as("R-2 alone").isEqualTo("300");
     }
 
     /** In each order, R-1 of 300 has failed. A retry repeats that refund. */

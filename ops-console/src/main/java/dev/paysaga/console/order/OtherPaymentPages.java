@@ -8,8 +8,8 @@ import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.saga.web.Problem;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -44,8 +44,7 @@ public class OtherPaymentPages {
 
         /** The order to mark instead, if this one is for less than the invoice's price; null otherwise. */
         public @Nullable UUID largerOrder() {
-            return Stream.ofNullable(received)
-                    .flatMap(List::stream)
+            return Objects.requireNonNullElse(received, List.<Receipts.Invoice>of()).stream()
                     .filter(invoice -> invoice.currency().equals(order.currency())
                             && invoice.price() instanceof Long price
                             && price > order.order().amount())

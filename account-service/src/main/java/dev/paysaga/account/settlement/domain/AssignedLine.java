@@ -48,7 +48,10 @@ public record AssignedLine(UUID lineId, String text) {
                 .toList();
         String folded = Words.folded(text);
         Predicate<Hit> exact = hit -> folded.startsWith(Words.folded(hit.reference()), hit.start());
-        Set<List<String>> taken = whole.stream().filter(exact).map(hit -> lettersAndDigits(hit.reference())).collect(Collectors.toSet());
+        Set<List<String>> taken = whole.stream()
+                .filter(exact)
+                .map(hit -> lettersAndDigits(hit.reference()))
+                .collect(Collectors.toSet());
         return whole.stream()
                 .filter(exact.or(hit -> !taken.contains(lettersAndDigits(hit.reference()))))
                 .sorted(Comparator.comparingInt(Hit::start).thenComparing(Hit::reference))
