@@ -377,7 +377,7 @@ class ReferencesIT extends OrderTestBase {
                         .get("orderId")
                         .asString());
         replaced(whole);
-        poll(page(rest));
+        poll(PaymentActionRequired.newBuilder(page(rest)).setAmount(300).build());
 
         UUID record = paidAnotherWay(whole);
 
