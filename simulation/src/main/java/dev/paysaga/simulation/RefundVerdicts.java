@@ -9,6 +9,7 @@ import dev.paysaga.simulation.AccountRole.Money;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,17 +98,22 @@ final class RefundVerdicts {
                 : judged.waiving(total, byItem);
     }
 
-    /** Staff accept that the payer owes this amount. What refunds have paid too much then counts as due; a chargeback does not. */
+    /**
+     * Staff accept that the payer owes this amount. What refunds have paid too much then counts as due, as far as an inquiry has shown
+     * them. A chargeback does not.
+     */
     Pocket accepted(long amount) {
-        var byItem = new HashMap<>(due.acceptedExcess());
-        long left = Math.clamp(-due.items().stream().mapToLong(due::lacks).sum() - due.accepted(), 0, amount);
-        for (String item : due.items()) {
-            long part = Math.clamp(-due.lacks(item) - byItem.getOrDefault(item, 0L), 0, left);
+        ProviderBooks shown = books.with(Objects.requireNonNull(card.snapshot()).refunds(), books.disputed());
+        var seen = new Entitlement(payment, shown, pocket);
+        var byItem = new HashMap<>(seen.acceptedExcess());
+        long left = Math.clamp(-seen.items().stream().mapToLong(seen::lacks).sum() - seen.accepted(), 0, amount);
+        for (String item : seen.items()) {
+            long part = Math.clamp(-seen.lacks(item) - byItem.getOrDefault(item, 0L), 0, left);
             byItem.merge(item, part, Long::sum);
             left -= part;
         }
         Pocket next = pocket.accepting(0, byItem);
-        return next.accepting(new Entitlement(payment, books, next).granted() - due.granted() - amount, byItem);
+        return next.accepting(new Entitlement(payment, shown, next).granted() - seen.granted() - amount, byItem);
     }
 
     private long spread(long amount, List<String> items, Map<String, Long> byItem) {

@@ -71,6 +71,10 @@ class GeneratedInvoicesIT extends InvoiceTestBase {
             String name = (seed % 4 == 0 ? "2027" : "XH-") + (10_000 + seed);
             String second = seed % 3 == 1 ? name.replaceFirst(".$", "-$0") : name + "-2";
             List<Truth> pair = List.of(new Truth(name, 6000, seed % 5 > 1), new Truth(second, 4000, seed % 5 > 1));
+            if (seed % 3 == 1) {
+                // Without an order, a reference cannot be told from another spelling of the other one.
+                steps.add(() -> pair.forEach(invoice -> place(invoice, false)));
+            }
             for (int step = 0; step < STEPS; step++) {
                 steps.add(plan(random, pair));
             }
