@@ -39,6 +39,7 @@ record JsonShape(String type, boolean nullable, Map<String, JsonShape> members) 
             Map.entry(Instant.class, List.of("date-time")),
             Map.entry(LocalDate.class, List.of("date")),
             Map.entry(boolean.class, List.of("boolean")),
+            Map.entry(Boolean.class, List.of("boolean")),
             Map.entry(int.class, List.of("int32")),
             Map.entry(Integer.class, List.of("int32")),
             Map.entry(long.class, List.of("int64", "int32")),

@@ -60,7 +60,8 @@ final class CardChange {
                         ? payment.requireCard().purposes().refunds()
                         : payment.debts().purposes());
         concernsBalance = !purposes.equals(payment.requireCard().purposes()) && debts().hasHistory();
-        if (debt.owedToPayer() < 0) {
+        // A duplicate that is still pending was not part of the accepted amount.
+        if (debt.owedToPayer() < 0 && !hasPendingRefund()) {
             Debts.excludeAcceptedExcess(this);
         }
     }
