@@ -1,6 +1,8 @@
 package dev.paysaga.console.order;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -103,13 +105,14 @@ public record OrderRows(
             List<Line> lines,
             @Nullable String failure) {}
 
+    /** @param restocked null if {@code restock} applies; the client would read that as an empty list */
     public record Refund(
             String refundNo,
             long amount,
             int state,
             @Nullable String failure,
             List<Units> restock,
-            @Nullable List<Units> restocked,
+            @JsonSetter(nulls = Nulls.SET) @Nullable List<Units> restocked,
             boolean reversed,
             @Nullable Map<String, Long> replaces,
             Instant createdAt) {}
