@@ -39,6 +39,7 @@ final class ConsumerLifecycle implements SmartLifecycle {
     private static final int PHASE = Integer.MAX_VALUE - 100;
 
     private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final int FIRST_WARNING = 4;
     private static final Duration CONTAINER_CHECK = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger(ConsumerLifecycle.class);
@@ -130,7 +131,10 @@ final class ConsumerLifecycle implements SmartLifecycle {
                 String reason = preparation.what() + ": " + FailureClassifier.withCause(e);
                 waitingFor = reason;
                 lanes.forEach(lane -> lane.listener().stopped(reason));
-                if (Integer.bitCount(attempt) == 1) {
+                // A registry or broker that has just started can need a few attempts on a busy machine.
+                if (attempt == 1) {
+                    log.info("No events are consumed yet. Retrying after a failure at {}", reason);
+                } else if (attempt >= FIRST_WARNING && Integer.bitCount(attempt) == 1) {
                     log.warn("No events are consumed yet. Attempt {} failed at {}", attempt, reason);
                 }
             }
