@@ -3,6 +3,8 @@ package dev.paysaga.stack.demo;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderClosed;
 import dev.paysaga.events.OrderPaid;
+import dev.paysaga.events.PaymentBalanceChanged;
+import dev.paysaga.events.RefundFacts;
 import dev.paysaga.stack.cli.Terminal;
 import dev.paysaga.stack.events.Tail;
 import dev.paysaga.stack.processes.ComposeCommands;
@@ -100,7 +102,7 @@ final class Narration {
 
     private void track(Order order, SpecificRecord event, Instant now) {
         String type = event.getSchema().getName();
-        if (RESULTS.contains(type)) {
+        if (RESULTS.contains(type) || awaitsStaff(event)) {
             order.waitingSince = null;
         } else if (REQUESTS.contains(type) && order.waitingSince == null && !removesMark(event)) {
             order.waitingSince = now;
@@ -109,6 +111,12 @@ final class Narration {
         paid += event instanceof OrderPaid ? 1 : 0;
         canceled += event instanceof OrderClosed ? 1 : 0;
         order.ended |= event instanceof OrderPaid || event instanceof OrderClosed;
+    }
+
+    private static boolean awaitsStaff(SpecificRecord event) {
+        return event instanceof PaymentBalanceChanged balance
+                && balance.getRefunds() instanceof List<RefundFacts> refunds
+                && refunds.stream().anyMatch(refund -> Boolean.TRUE.equals(refund.getWaiting()));
     }
 
     /** That cancellation is not followed by OrderClosed. */

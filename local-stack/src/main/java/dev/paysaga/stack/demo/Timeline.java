@@ -36,7 +36,16 @@ final class Timeline implements AutoCloseable {
             "reference",
             "providerAccountId",
             "providerRef",
-            "payerBalance");
+            "payerBalance",
+            // The rest of PaymentBalanceChanged and RefundRequested: bookkeeping in minor units.
+            "taken",
+            "refunded",
+            "paidElsewhere",
+            "promised",
+            "unintended",
+            "pendingRefunds",
+            "refunds",
+            "mostReturned");
 
     private final PrintStream out;
     private final Tail tail;

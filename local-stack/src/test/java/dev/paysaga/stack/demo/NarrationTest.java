@@ -7,12 +7,16 @@ import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderPlaced;
 import dev.paysaga.events.PaymentActionRequired;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.RefundFacts;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.stack.events.Tail;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -79,6 +83,20 @@ final class NarrationTest {
         report(60, "account");
 
         assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void a_refund_that_waits_for_staff_does_not_wait_for_a_service() {
+        var facts = new RefundFacts("R-2", 300L, Map.of(), 0L, 300L, 0L, "GUESSED", false, false, true, 0L);
+        arrives(new RefundRequested(FIRST, "acme", "R-2", "EUR", 300L, null, List.of()), 0);
+        output.reset();
+        arrives(
+                new PaymentBalanceChanged(FIRST, "acme", "EUR", 0L, 0L, 0L, 300L, 0L, List.of(), 1, List.of(facts)),
+                50);
+
+        report(60, "account");
+
+        assertThat(lines()).singleElement().asString().endsWith("PaymentBalanceChanged version 1");
     }
 
     @Test
