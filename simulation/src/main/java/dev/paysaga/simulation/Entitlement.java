@@ -47,7 +47,7 @@ final class Entitlement {
         made.values().forEach(this::add);
     }
 
-    private static String number(Snapshot.Refund refund) {
+    static String number(Snapshot.Refund refund) {
         return Objects.requireNonNullElseGet(refund.refundNo(), () -> RefundKind.OUTSIDE.number(refund.id()));
     }
 

@@ -408,8 +408,7 @@ final class ProviderMove {
                         && card().calls().stream()
                                 .noneMatch(call -> call.open() && call.id().equals(key)));
         if (!pocket.excess().isEmpty()) {
-            pocket = pocket.accepting(
-                    pocket.accepted(), new Entitlement(money.payment(), books, pocket).acceptedExcess());
+            pocket = verdicts().stillAccepted();
         }
         boolean misreported =
                 books.stage() != ProviderBooks.Stage.HELD && events.stream().anyMatch(CaptureFailed.class::isInstance);

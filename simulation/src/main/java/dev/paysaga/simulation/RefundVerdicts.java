@@ -4,6 +4,8 @@ import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.payment.domain.debts.RefundDebts;
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.events.RefundKind;
 import dev.paysaga.simulation.AccountRole.Money;
 import java.util.HashMap;
@@ -114,6 +116,21 @@ final class RefundVerdicts {
         }
         Pocket next = pocket.accepting(0, byItem);
         return next.accepting(new Entitlement(payment, shown, next).granted() - seen.granted() - amount, byItem);
+    }
+
+    /**
+     * An acceptance ends when its duplicate fails. Another duplicate takes it over only if staff have identified that one before an inquiry
+     * shows the failure.
+     */
+    Pocket stillAccepted() {
+        RefundDebts debts = payment.debts();
+        List<Snapshot.Refund> identified = Objects.requireNonNull(card.snapshot()).refunds().stream()
+                .filter(refund -> !(debts.purpose(Entitlement.number(refund)) instanceof RefundPurpose purpose
+                        && debts.unclear(purpose) > 0))
+                .toList();
+        Pocket paid = pocket.accepting(pocket.accepted(), due.acceptedExcess());
+        var known = new Entitlement(payment, books.with(identified, books.disputed()), paid);
+        return paid.accepting(paid.accepted(), known.acceptedExcess());
     }
 
     private long spread(long amount, List<String> items, Map<String, Long> byItem) {

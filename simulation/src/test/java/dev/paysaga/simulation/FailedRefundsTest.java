@@ -21,11 +21,14 @@ import static dev.paysaga.simulation.PaymentWorld.Option.RESTORE;
 import static dev.paysaga.simulation.PaymentWorld.Option.STATING;
 import static dev.paysaga.simulation.PaymentWorld.Option.UNEQUAL_RETURNS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.paysaga.explorer.Exploration;
 import dev.paysaga.explorer.Explorer;
+import dev.paysaga.explorer.Replay;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
@@ -85,6 +88,38 @@ class FailedRefundsTest {
         log.info("{}: {}", world, found.summary());
         holds(found);
         assertThat(found.exhausted()).isTrue();
+    }
+
+    @Test
+    void another_duplicate_is_reported_although_staff_had_accepted_one_that_failed() {
+        var replay = Replay.of(PAID.refunds(3)
+                .and(PROMPT, EQUAL_RETURNS, STATING, DASHBOARD_REFUND, DASHBOARD_RETURNS)
+                .choreography());
+
+        replay.play("""
+                client places the order
+                worker takes a turn
+                provider responds
+                payer pays
+                worker takes a turn
+                worker takes a turn
+                provider responds
+                worker takes a turn
+                dashboard refunds the return a
+                the oldest refund fails late
+                worker takes a turn
+                operator resolves REFUND_OWED with PAY_OUT
+                dashboard refunds:a=1/1
+                worker takes a turn
+                dashboard refunds:a=1/1
+                the oldest refund fails late
+                staff answer REFUND_UNCLEAR
+                operator resolves REPAID_TWICE with WRITE_OFF
+                worker takes a turn
+                staff answer REFUND_UNCLEAR
+                """);
+
+        assertThatCode(replay::mustHold).doesNotThrowAnyException();
     }
 
     static Stream<PaymentWorld> largeWorlds() {
