@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.sandbox.Operation;
+import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.stack.client.Answer;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shop and its staff retry the failed refund R-1 of an order of 1000, through all services and the real adapter. */
@@ -158,6 +162,34 @@ class FailedRefundsIT {
                 .contains("R-300, 3.00 EUR, COMPLETED", "(merchant_request)");
         shop.resolve("REFUND_OWED", "WRITE_OFF");
         shop.awaitPayerBalance(1000, 300, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"early, retry", "early, manual refund", "late, retry"})
+    @Execution(CONCURRENT)
+    void a_returned_unit_is_restocked_once(String failure, String remedy) {
+        Map<String, Long> oneTea = Map.of("tea", 1L);
+        shop.paidOrder();
+        if (failure.equals("early")) {
+            shop.provider.failNext(Operation.REFUND, SandboxFault.REFUSAL);
+        }
+        accepted(shop.merchant.refund(shop.orderId, "R-1", 300, oneTea));
+        if (failure.equals("late")) {
+            awaitRefund("R-1", "COMPLETED");
+            shop.provider.failRefund(shop.page);
+        }
+        assertThat(awaitRefund("R-1", "FAILED").body().path("restocked")).hasSize(1);
+
+        if (remedy.equals("retry")) {
+            accepted(shop.merchant.refund(shop.orderId, "R-2", 300, oneTea, Map.of("replaces", Map.of("R-1", 300))));
+            awaitRefund("R-2", "COMPLETED");
+        } else {
+            shop.resolve("REFUND_OWED", "PAY_OUT");
+        }
+
+        shop.awaitPayerBalance(1000, 300, 0);
+        assertThat(CardShop.STACK.inFlight().await(CardShop.TIME_LIMIT).none()).isTrue();
+        assertThat(shop.availableTea()).isEqualTo(CardShop.TEA_IN_STOCK - 1);
     }
 
     private void awaitWaiting(String refundNo) {

@@ -3,8 +3,11 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.stack.client.Answer;
 import dev.paysaga.stack.client.Merchant;
+import dev.paysaga.stack.client.SandboxConnection;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.embedded.Stack;
@@ -93,6 +96,51 @@ class FailoverIT {
         assertThat(shop.refund(id, "R", 200, Map.of())).matches(Answer::ok);
         awaitStatus(id, "PARTIALLY_REFUNDED");
         awaitPosted("shop", PRICE - 200);
+    }
+
+    @Test
+    void a_waiting_refund_survives_a_failover_and_is_paid_once_although_a_second_one_loses_its_answer() {
+        SandboxAccount provider = SandboxConnection.connect(stack, shop.id()).account();
+        String id = shop.place(Merchant.cardOrder(
+                        "A",
+                        "EUR",
+                        List.of(CardShop.line("tea", 1, PRICE)),
+                        "AUTOMATIC",
+                        stack.ports().sandboxUrl()))
+                .text("orderId");
+        String page = shop.awaitPayPage(id, SETTLING);
+        provider.pay(page, TestCard.PAYS);
+        awaitStatus(id, "PAID");
+        shop.refund(id, "R-1", 200, Map.of());
+        awaitRefund(id, "R-1", "status", "COMPLETED");
+        provider.failRefund(page);
+        awaitRefund(id, "R-1", "owed", "200");
+        shop.refund(id, "R-2", 200, Map.of(), Map.of("replaces", Map.of("R-1", 200)));
+        awaitRefund(id, "R-2", "status", "COMPLETED");
+        stack.lag("account-db");
+        shop.refund(id, "R-3", 200, Map.of());
+        awaitRefund(id, "R-3", "waiting", "true");
+
+        stack.failOver("account-db");
+
+        awaitWorkOrders("account", "REFUND_UNCLEAR " + id);
+        assertThat(provider.books().net("EUR")).isEqualTo(PRICE - 200);
+
+        stack.lag("account-db");
+        String question = workOrders("account").path(0).path("id").asText();
+        assertThat(services.post(
+                        "account",
+                        "/v1/work-orders/" + question + "/resolution",
+                        Services.json(Map.of("action", "RETURN")),
+                        services.token(null, List.of("ops"))))
+                .matches(Answer::ok);
+        awaitRefund(id, "R-3", "status", "COMPLETED");
+        stack.failOver("account-db");
+
+        awaitPosted("shop", PRICE - 400);
+        awaitWorkOrders("account");
+        assertThat(provider.books().net("EUR")).isEqualTo(PRICE - 400);
+        assertThat(provider.books().refunds()).hasSize(3);
     }
 
     @Test
@@ -243,6 +291,17 @@ class FailoverIT {
 
     private void awaitStatus(String id, String status) {
         await("order " + id, () -> shop.order(id).text("status"), status);
+    }
+
+    private void awaitRefund(String id, String refundNo, String field, String value) {
+        String path = "/v1/orders/" + id + "/refunds/" + refundNo;
+        await(
+                field + " of " + refundNo,
+                () -> services.get("order", path, shop.token())
+                        .body()
+                        .path(field)
+                        .asText(),
+                value);
     }
 
     private void awaitPosted(String account, long amount) {
