@@ -24,6 +24,7 @@ final class HandlerInvoker {
     private final BeanFactory beans;
     private final EventPublisher publisher;
     private final JdbcOperations jdbc;
+    private final SlowHandlers slow;
     private final TransactionTemplate transaction;
 
     /** Rolls back the event, also where its cause would otherwise count as a refusal without changes. */
@@ -41,10 +42,15 @@ final class HandlerInvoker {
     }
 
     HandlerInvoker(
-            BeanFactory beans, EventPublisher publisher, JdbcOperations jdbc, PlatformTransactionManager transactions) {
+            BeanFactory beans,
+            EventPublisher publisher,
+            JdbcOperations jdbc,
+            PlatformTransactionManager transactions,
+            SlowHandlers slow) {
         this.beans = beans;
         this.publisher = publisher;
         this.jdbc = jdbc;
+        this.slow = slow;
         this.transaction = new TransactionTemplate(transactions);
         transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
     }
@@ -55,7 +61,10 @@ final class HandlerInvoker {
         }
         try {
             transaction.executeWithoutResult(status -> {
-                publisher.causedBy(event.id(), event.traceparent(), () -> method.invoke(beans, event));
+                publisher.causedBy(
+                        event.id(),
+                        event.traceparent(),
+                        () -> slow.measure(method, event, () -> method.invoke(beans, event)));
                 Assert.state(!status.isRollbackOnly(), "it returned, but its transaction is marked rollback-only");
                 status.flush();
                 // Fails if the method swallowed an SQL error. PostgreSQL would turn the commit into a silent rollback.

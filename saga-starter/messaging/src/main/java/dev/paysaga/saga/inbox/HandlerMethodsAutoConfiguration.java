@@ -50,6 +50,12 @@ public final class HandlerMethodsAutoConfiguration {
 
     @Bean
     @Conditional(InUse.class)
+    SlowHandlers sagaSlowHandlers(SagaDatabase database) {
+        return new SlowHandlers(database.jdbc());
+    }
+
+    @Bean
+    @Conditional(InUse.class)
     HandlerMethods sagaHandlerMethods(
             ConfigurableListableBeanFactory beans,
             Environment environment,
@@ -58,12 +64,13 @@ public final class HandlerMethodsAutoConfiguration {
             SagaDatabase database,
             PlatformTransactionManager transactions,
             HandlerProperties properties,
-            StalledEvents stalled) {
+            StalledEvents stalled,
+            SlowHandlers slow) {
         return new HandlerMethods(
                 HandlerMethod.findAll(beans, environment),
                 catalog,
-                new HandlerInvoker(beans, publisher, database.jdbc(), transactions),
-                new HandlerRetries(properties, stalled));
+                new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow),
+                new HandlerRetries(properties, stalled, slow));
     }
 
     /** Runs when the actual classes of all beans are known. */

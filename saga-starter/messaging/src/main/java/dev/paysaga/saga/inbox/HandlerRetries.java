@@ -21,6 +21,7 @@ final class HandlerRetries {
 
     private final HandlerProperties properties;
     private final StalledEvents stalled;
+    private final SlowHandlers slow;
 
     /** Its message is the reason that health shows. */
     static final class EventStalled extends RuntimeException {
@@ -34,9 +35,10 @@ final class HandlerRetries {
         }
     }
 
-    HandlerRetries(HandlerProperties properties, StalledEvents stalled) {
+    HandlerRetries(HandlerProperties properties, StalledEvents stalled, SlowHandlers slow) {
         this.properties = properties;
         this.stalled = stalled;
+        this.slow = slow;
     }
 
     /**
@@ -51,7 +53,10 @@ final class HandlerRetries {
                 pause(stall);
             }
             try {
-                attempt.accept(parkBecause == null ? Map.of() : Map.of(event.id(), parkBecause));
+                slow.watch(() -> {
+                    attempt.accept(parkBecause == null ? Map.of() : Map.of(event.id(), parkBecause));
+                    return null;
+                });
                 stalled.ended(event.id());
                 return;
             } catch (RuntimeException e) {

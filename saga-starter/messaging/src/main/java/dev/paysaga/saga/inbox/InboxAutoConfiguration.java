@@ -203,10 +203,17 @@ public final class InboxAutoConfiguration {
                 SagaDatabase database,
                 PlatformTransactionManager transactions,
                 InboxProcessor processor,
+                ObjectProvider<SlowHandlers> slowHandlers,
                 ParkingLot parkingLot) {
             var step = new TransactionTemplate(transactions);
             step.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-            return new ParkedEvents(properties.serviceName(), database.jdbc(), step, processor, parkingLot);
+            SlowHandlers slow = slowHandlers.getIfAvailable();
+            return new ParkedEvents(
+                    properties.serviceName(),
+                    database.jdbc(),
+                    slow == null ? step : slow.watching(step),
+                    processor,
+                    parkingLot);
         }
     }
 }
