@@ -27,6 +27,7 @@ final class Containers {
      * @param outside the port of 127.0.0.1 that leads there
      */
     static GenericContainer<?> of(String image, int inside, int outside) {
+        Images.require(image);
         var binding = new PortBinding(Binding.bindIpAndPort("127.0.0.1", outside), ExposedPort.tcp(inside));
         return new GenericContainer<>(DockerImageName.parse(image))
                 .withExposedPorts(inside)

@@ -25,7 +25,7 @@ enum ServerKind {
     private static ServerKind choose(@Nullable String setting) {
         ServerKind kind;
         if (setting == null || setting.isBlank() || setting.equals("auto")) {
-            kind = DockerClientFactory.instance().isDockerAvailable() ? CONTAINERS : EMBEDDED;
+            kind = hasDockerEngine() ? CONTAINERS : EMBEDDED;
         } else {
             kind = switch (setting) {
                 case "embedded" -> EMBEDDED;
@@ -37,5 +37,15 @@ enum ServerKind {
         }
         log.info("Test servers: {}", kind == CONTAINERS ? "containers" : "embedded");
         return kind;
+    }
+
+    /** {@code isDockerAvailable()} would already pull an image. */
+    private static boolean hasDockerEngine() {
+        try {
+            DockerClientFactory.instance().getTransportConfig();
+            return true;
+        } catch (IllegalStateException noEngine) {
+            return false;
+        }
     }
 }

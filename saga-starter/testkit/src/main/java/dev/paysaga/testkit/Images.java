@@ -1,0 +1,48 @@
+package dev.paysaga.testkit;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.NotFoundException;
+import java.io.IOException;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.ImageNameSubstitutor;
+
+/** Pulls a missing image once. Testcontainers would retry for two minutes, and its error does not name the way out. */
+final class Images {
+
+    private Images() {}
+
+    static void require(String image) {
+        // DockerClientFactory.client() would first pull and start the image of Testcontainers' cleanup.
+        TransportConfig engine = DockerClientFactory.instance().getTransportConfig();
+        DockerImageName name = ImageNameSubstitutor.instance().apply(DockerImageName.parse(image));
+        try (DockerClient docker = DockerClientProviderStrategy.getClientForConfig(engine)) {
+            if (!exists(docker, name)) {
+                docker.pullImageCmd(name.getUnversionedPart())
+                        .withTag(name.getVersionPart())
+                        .start()
+                        .awaitCompletion();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while pulling " + name, e);
+        } catch (IOException | RuntimeException e) {
+            throw new IllegalStateException(
+                    "Docker could not pull the image " + name
+                            + ". To test without containers, set the environment variable"
+                            + " PAYSAGA_TEST_SERVERS=embedded. Docker's error: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static boolean exists(DockerClient docker, DockerImageName name) {
+        try {
+            docker.inspectImageCmd(name.asCanonicalNameString()).exec();
+            return true;
+        } catch (NotFoundException e) {
+            return false;
+        }
+    }
+}
