@@ -1,13 +1,6 @@
 package ${package};
 
-import dev.paysaga.events.OrderDisputed;
-import dev.paysaga.events.OrderPaid;
-import dev.paysaga.events.OrderRefundFailed;
-import dev.paysaga.events.OrderRefunded;
-import dev.paysaga.events.OrderRejected;
-import dev.paysaga.events.OrderReviewed;
-import dev.paysaga.events.RefundRequested;
-import dev.paysaga.events.Topics;
+import dev.paysaga.events.*;
 import dev.paysaga.saga.inbox.EventHandler;
 import java.util.UUID;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -20,52 +13,57 @@ record OrderHandlers(JdbcOperations jdbc) {
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void paid(OrderPaid order) {
-        String country = order.getMetadata() == null ? null : order.getMetadata().get("country");
-        note(order.getOrderId(), false, order.getAtRisk());
-        jdbc.update("update shipments set paid = true, merchant_id = ?, country = ? where order_id = ?",
-                order.getMerchantId(), country, order.getOrderId());
+        note(order.getOrderId(), order.getPayerBalance(), order.getAtRisk(), null);
+        jdbc.update("update shipments set paid = true, amount = ?, merchant_id = ?, country = ? where order_id = ?", order.getAmount(),
+                order.getMerchantId(), order.getMetadata() == null ? null : order.getMetadata().get("country"), order.getOrderId());
     }
 
     @EventHandler(topic = Topics.ORDER_COMPENSATIONS)
     void refundRequested(RefundRequested refund) {
-        note(refund.getOrderId(), true, null);
+        note(refund.getOrderId(), null, null, refund.getAmount());
     }
 
-    /** A refund in the provider's dashboard has no RefundRequested. */
+    /** The only event of a refund that is pending in the provider's dashboard. */
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void balanceChanged(OrderBalanceChanged change) {
+        note(change.getOrderId(), change.getPayerBalance(), null, null);
+    }
+
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void refunded(OrderRefunded refund) {
-        note(refund.getOrderId(), true, null);
+        note(refund.getOrderId(), refund.getPayerBalance(), null, 0L);
+    }
+
+    @EventHandler(topic = Topics.ORDER_EVENTS)
+    void refundFailed(OrderRefundFailed refund) {
+        note(refund.getOrderId(), refund.getPayerBalance(), null, -refund.getAmount());
+        jdbc.update("update shipments set dispatched = false where order_id = ? and parcel is null", refund.getOrderId());
     }
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void reviewed(OrderReviewed review) {
-        note(review.getOrderId(), false, review.getAtRisk());
+        boolean lost = "REJECTED".equals(review.getStatus());
+        note(review.getOrderId(), review.getPayerBalance(), review.getAtRisk() && !lost, lost ? 0L : null);
     }
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void disputed(OrderDisputed dispute) {
-        note(dispute.getOrderId(), false, !Boolean.FALSE.equals(dispute.getAtRisk()));
+        boolean lost = Boolean.FALSE.equals(dispute.getOpen()) && dispute.getWithdrawn() > 0;
+        note(dispute.getOrderId(), dispute.getPayerBalance(), !Boolean.FALSE.equals(dispute.getAtRisk()) && !lost, lost ? 0L : null);
     }
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void rejected(OrderRejected refusal) {
-        parkIfOurs(refusal.getChange() == null ? null : refusal.getChange().getNumber(), refusal);
+        boolean ours = refusal.getChange() != null && Dispatch.REFUND_NO.equals(refusal.getChange().getNumber());
+        Assert.state(!ours, () -> "Neither shipped nor refunded: " + refusal);
     }
 
-    @EventHandler(topic = Topics.ORDER_EVENTS)
-    void refundFailed(OrderRefundFailed failure) {
-        parkIfOurs(failure.getRefundNo(), failure.getReason());
-    }
-
-    /** A parked event opens a work order: this payer has neither goods nor money. */
-    private static void parkIfOurs(String refundNo, Object reason) {
-        Assert.state(!Dispatch.REFUND_NO.equals(refundNo), () -> "Neither shipped nor refunded: " + reason);
-    }
-
-    /** Any event can be the first, because two topics have no common order. A null risk changes nothing. */
-    private void note(UUID orderId, boolean refunded, Boolean atRisk) {
+    /** Any event can be the first, because two topics have no common order. Null changes nothing. See V102 for the columns. */
+    private void note(UUID orderId, PayerBalance balance, Boolean atRisk, Long requested) {
         jdbc.update("insert into shipments (order_id) values (?) on conflict do nothing", orderId);
-        jdbc.update("update shipments set refunded = refunded or ?, at_risk = coalesce(?, at_risk), changed_at = now()"
-                + " where order_id = ?", refunded, atRisk, orderId);
+        jdbc.update("""
+                update shipments set returned = coalesce(?, returned), at_risk = coalesce(?, at_risk), changed_at = now(),
+                    requested = coalesce(coalesce(requested, 0) + ?, requested) where order_id = ?""",
+                balance == null ? null : balance.getReturned() + Math.max(0, balance.getOwedToPayer()), atRisk, requested, orderId);
     }
 }

@@ -10,4 +10,7 @@ saga:
   # An OrderPaid counts only if order-service has sent it.
   admission.other-senders: park
 
+# The stand-in books no real parcel. Set CARRIER_URL to the API that does.
+carrier.url: stand-in
+
 management.endpoint.health.show-details: always
