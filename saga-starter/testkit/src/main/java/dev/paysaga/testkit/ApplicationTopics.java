@@ -14,16 +14,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -45,9 +48,6 @@ final class ApplicationTopics implements AutoCloseable {
     private final List<ConsumerRecord<String, byte[]>> records = new ArrayList<>();
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private final Map<TopicPartition, Long> readUpTo = new HashMap<>();
-
-    /** The partitions of each group while it had members. */
-    private final Map<String, Set<TopicPartition>> assigned = new HashMap<>();
 
     private long lastOldRow;
 
@@ -76,8 +76,8 @@ final class ApplicationTopics implements AutoCloseable {
                 .forEach(groups::add);
         starts.putAll(ends());
         readUpTo.putAll(starts);
-        lastOldRow = jdbc.queryForList("select coalesce(max(seq), 0) from outbox", Long.class)
-                .getFirst();
+        lastOldRow =
+                Objects.requireNonNull(jdbc.queryForObject("select coalesce(max(seq), 0) from outbox", Long.class));
     }
 
     String describe(HeldCommits.Step step) {
@@ -125,24 +125,31 @@ final class ApplicationTopics implements AutoCloseable {
     }
 
     private List<String> published() {
-        return jdbc.queryForList("select id::text from outbox where seq > ?", String.class, lastOldRow);
+        return jdbc.query("select id from outbox where seq > ?", (row, number) -> row.getString(1), lastOldRow);
     }
 
     private boolean hasReadAll(String group) {
-        Set<TopicPartition> partitions = assigned.computeIfAbsent(group, any -> new HashSet<>());
-        join(admin.describeConsumerGroups(List.of(group)).all())
-                .values()
-                .forEach(description -> description
-                        .members()
-                        .forEach(member -> partitions.addAll(member.assignment().topicPartitions())));
+        ConsumerGroupDescription description = describeGroup(group);
+        var partitions = new HashSet<TopicPartition>();
+        description
+                .members()
+                .forEach(member -> partitions.addAll(member.assignment().topicPartitions()));
         Map<TopicPartition, OffsetAndMetadata> committed = committed(group);
-        return !partitions.isEmpty()
-                && partitions.stream().allMatch(partition -> {
-                    OffsetAndMetadata next = committed.get(partition);
-                    return records.stream()
-                            .filter(record -> partition.equals(new TopicPartition(record.topic(), record.partition())))
-                            .allMatch(record -> next != null && record.offset() < next.offset());
+        partitions.addAll(committed.keySet());
+        return description.groupState() == GroupState.STABLE
+                && records.stream().allMatch(record -> {
+                    var partition = new TopicPartition(record.topic(), record.partition());
+                    return !partitions.contains(partition)
+                            || committed.get(partition) instanceof OffsetAndMetadata next
+                                    && record.offset() < next.offset();
                 });
+    }
+
+    private ConsumerGroupDescription describeGroup(String group) {
+        return join(admin.describeConsumerGroups(List.of(group)).all())
+                .values()
+                .iterator()
+                .next();
     }
 
     /** Resets the groups of the stopped application to the test's start. */
@@ -164,8 +171,7 @@ final class ApplicationTopics implements AutoCloseable {
 
     /** They do not leave when their application stops. */
     private void removeStaticMembers(String group) {
-        if (join(admin.describeConsumerGroups(List.of(group)).all()).values().stream()
-                .anyMatch(description -> !description.members().isEmpty())) {
+        if (!describeGroup(group).members().isEmpty()) {
             join(admin.removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions())
                     .all());
         }

@@ -34,6 +34,7 @@ final class CrashRun {
     private final List<String> steps = new ArrayList<>();
 
     private ConfigurableApplicationContext application;
+    private List<String> parkedBefore = List.of();
     private long deadline;
 
     /** The latest exception of a callback while the run waits. */
@@ -70,6 +71,7 @@ final class CrashRun {
             Consumer<ConfigurableApplicationContext> stimulus, Predicate<ConfigurableApplicationContext> done) {
         crashUntil("the application has read the events from before the test", this::hasCaughtUp);
         topics.markStart();
+        parkedBefore = commits.parkedEvents();
         commits.install();
         stimulate(stimulus);
         crashUntil("the work is done", () -> done.test(application));
@@ -124,6 +126,9 @@ final class CrashRun {
                       - a call to another system without an idempotency key that stays the same,
                       - a KafkaTemplate send instead of EventPublisher, or a @KafkaListener instead of an @EventHandler,
                       - state that is kept in memory.""".formatted(wrong.getMessage()), wrong);
+        }
+        if (!parkedBefore.containsAll(commits.parkedEvents())) {
+            throw failure("A step has not completed: its event is parked.", null);
         }
     }
 

@@ -20,7 +20,7 @@ public final class Crashes {
      * @param done whether the work has ended. It should also hold for a doubled effect, so that {@code outcome} can report that
      * @param outcome asserts that each effect happened once
      * @return the steps, which are also printed
-     * @throws AssertionError if the outcome is wrong, if there is no step, or after two minutes without a further step
+     * @throws AssertionError if the outcome is wrong, if an event is parked, if there is no step, or after two minutes without a further step
      */
     public static List<String> atEachStep(
             Supplier<ConfigurableApplicationContext> start,

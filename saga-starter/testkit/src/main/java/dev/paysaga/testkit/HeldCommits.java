@@ -18,6 +18,8 @@ final class HeldCommits {
 
     /** A held transaction cannot write to a table that others see, so it shows its step as its {@code application_name}. */
     private static final String INSTALL = """
+            drop function if exists crash_test_hold() cascade;
+            drop table if exists crash_test_steps;
             create table crash_test_steps (name text primary key);
             create function crash_test_hold() returns trigger language plpgsql set search_path from current as $$
             declare
@@ -67,8 +69,10 @@ final class HeldCommits {
                 .getIfAvailable(() -> {
                     throw new IllegalStateException("The crash test needs the database in spring.datasource.url");
                 });
-        jdbc = new JdbcTemplate(
-                new DriverManagerDataSource(database.getJdbcUrl(), database.getUsername(), database.getPassword()));
+        var connections = new DriverManagerDataSource(database.getJdbcUrl());
+        connections.setUsername(database.getUsername());
+        connections.setPassword(database.getPassword());
+        jdbc = new JdbcTemplate(connections);
         if (!database.getJdbcUrl().startsWith("jdbc:postgresql:")
                 || jdbc.queryForList("select where to_regclass('inbox') is not null")
                         .isEmpty()) {
@@ -113,19 +117,26 @@ final class HeldCommits {
     }
 
     List<String> parkedEvents() {
-        return jdbc.queryForList("""
+        return jdbc.query("""
                 select format('%s of %s with the key %s: %s', coalesce(event_type, 'a record'), topic, key, reason)
                 from parked_events where closed_at is null order by parked_at
-                """, String.class);
+                """, (row, number) -> row.getString(1));
     }
 
-    /** The function is emptied first, because a held transaction would block the triggers' removal. */
+    /** The function is emptied first, because a handler that hangs prevents the triggers' removal. */
     void remove() {
         if (installed) {
             jdbc.execute(
                     "create or replace function crash_test_hold() returns trigger language plpgsql as 'begin return null; end'");
             terminate();
-            jdbc.execute("drop function crash_test_hold() cascade; drop table crash_test_steps");
+            jdbc.execute("""
+                    do $$ begin
+                        set local lock_timeout = '5s';
+                        drop function crash_test_hold() cascade;
+                        drop table crash_test_steps;
+                    exception when lock_not_available or deadlock_detected then
+                        null;
+                    end $$""");
         }
     }
 }

@@ -88,6 +88,16 @@ final class CrashesIT {
                         "no such street");
     }
 
+    @Test
+    void a_parked_event_fails_the_test_although_the_outcome_holds() {
+        var world = new World(Fault.ALWAYS_THROWS);
+        properties.put("saga.handlers.attempts", 1);
+
+        assertThatThrownBy(() -> Crashes.atEachStep(
+                        () -> start(world), post -> post.getBean(Post.class).order(), post -> true, post -> {}))
+                .hasMessageContainingAll("its event is parked", "no such street");
+    }
+
     private List<String> crash(World world, Consumer<ConfigurableApplicationContext> furtherCheck) {
         return Crashes.atEachStep(
                 () -> start(world),

@@ -33,16 +33,20 @@ final class FailedPullIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            500 | {"message": "dial tcp: no such host"} | no such host
-            200 | {"status": "Pulling"} {"error": "unexpected EOF", "errorDetail": {"message": "unexpected EOF"}} | unexpected EOF
+            postgres            | 500 | no such host   | {"message": "dial tcp: no such host"}
+            postgres            | 200 | unexpected EOF | {"status": "Pulling"} {"errorDetail": {"message": "unexpected EOF"}}
+            testcontainers/ryuk | 500 | no such host   | {"message": "dial tcp: no such host"}
             """)
-    void a_failed_pull_is_not_repeated_and_names_the_setting(int status, String body, String cause) throws Exception {
+    void a_failed_pull_is_not_repeated_and_names_the_setting(String missing, int status, String cause, String body)
+            throws Exception {
         var engine = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
             String path = call.getRequestURI().getPath();
             if (path.endsWith("/images/create")) {
                 pulls.add(call.getRequestURI().getQuery());
                 respond(call, status, body);
-            } else if (path.contains("/images/")) {
+            } else if (path.endsWith("/images/json")) {
+                respond(call, 200, "[]");
+            } else if (path.contains("/images/" + missing)) {
                 respond(call, 404, "{\"message\": \"No such image\"}");
             } else {
                 respond(call, 200, "{\"OSType\": \"linux\", \"IndexServerAddress\": \"127.0.0.1\"}");
@@ -51,8 +55,8 @@ final class FailedPullIT {
         engine.start();
         try {
             assertThat(runTestWith(engine))
-                    .contains("could not pull the image postgres:17", "PAYSAGA_TEST_SERVERS=embedded", cause);
-            assertThat(pulls).singleElement().asString().contains("postgres");
+                    .contains("could not pull the image " + missing, "PAYSAGA_TEST_SERVERS=embedded", cause);
+            assertThat(pulls).singleElement().asString().contains(missing);
         } finally {
             engine.stop(0);
         }
