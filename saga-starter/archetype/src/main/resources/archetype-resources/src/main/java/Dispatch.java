@@ -19,7 +19,7 @@ record Dispatch(JdbcClient jdbc, TransactionOperations transaction, EventPublish
 
     record ShipmentDue(UUID orderId) {}
     record OrderShipped(UUID orderId, String merchantId, String parcel) {}
-    record Shipment(String merchantId, String country, Long refunded, boolean atRisk, boolean outdated) {}
+    record Shipment(String merchantId, String country, boolean heldBack, boolean atRisk, boolean outdated) {}
 
     /** Only publishes: a failed call here would stop all orders. It waits until events are read, as a backlog may hold a refund. */
     @Scheduled(fixedDelay = 1_000)
@@ -39,10 +39,11 @@ record Dispatch(JdbcClient jdbc, TransactionOperations transaction, EventPublish
         UUID id = due.orderId();
         Shipment order = jdbc.sql("select *, due_at < now() - interval '1 min' as outdated from shipments where order_id = ? for update")
                 .param(id).query(Shipment.class).single();
-        Assert.state(order.refunded() == null || order.atRisk(), "Held back by a refund, dispute or review: settle this order by hand");
+        Assert.state(!order.heldBack(), "Held back by a refund, dispute or review: settle this order by hand");
         if (order.atRisk() || order.outdated()) {
-            // After an outage, a refund may wait behind this event. The order becomes due again when that is read.
-            jdbc.sql("update shipments set dispatched = false, changed_at = now() where order_id = ?").param(id).update();
+            // After an outage, a refund may wait behind this event. The order becomes due again later, and in another place of the queue.
+            jdbc.sql("update shipments set dispatched = false, changed_at = now() + random() * interval '30 s' where order_id = ?")
+                    .param(id).update();
         } else if ("AQ".equalsIgnoreCase(order.country())) {
             events.publish(RefundOrder.newBuilder().setMerchantId(order.merchantId()).setOrderId(id.toString())
                     .setRefundNo(REFUND_NO).setAll(true).setReason("No carrier serves Antarctica").build());

@@ -42,14 +42,13 @@ record OrderHandlers(JdbcOperations jdbc) {
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void reviewed(OrderReviewed review) {
-        boolean lost = "REJECTED".equals(review.getStatus());
-        note(review.getOrderId(), review.getPayerBalance(), review.getAtRisk() && !lost, lost ? 0L : null);
+        note(review.getOrderId(), review.getPayerBalance(), review.getAtRisk(), "REJECTED".equals(review.getStatus()) ? 0L : null);
     }
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void disputed(OrderDisputed dispute) {
         boolean lost = Boolean.FALSE.equals(dispute.getOpen()) && dispute.getWithdrawn() > 0;
-        note(dispute.getOrderId(), dispute.getPayerBalance(), !Boolean.FALSE.equals(dispute.getAtRisk()) && !lost, lost ? 0L : null);
+        note(dispute.getOrderId(), dispute.getPayerBalance(), !Boolean.FALSE.equals(dispute.getAtRisk()), lost ? 0L : null);
     }
 
     @EventHandler(topic = Topics.ORDER_EVENTS)

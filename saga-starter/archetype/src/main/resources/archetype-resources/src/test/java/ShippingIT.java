@@ -71,7 +71,6 @@ class ShippingIT {
                 paid(refundFailed).build(),
                 paid(risky).setAtRisk(true).build(),
                 paid(approved).setAtRisk(true).build(),
-                paid(rejected).setAtRisk(true).build(),
                 paid(good).build(),
                 paid(unshippable).setMetadata(Map.of("country", "AQ")).build(),
                 refunded(refunded, 600),
@@ -84,7 +83,8 @@ class ShippingIT {
                         .setPayerBalance(new PayerBalance(600L, 0L, 600L)).setVersion(1).build(),
                 new OrderRejected("acme", "", "CHANGES_DISABLED", "", new RefusedChange("RefundOrder", null, "T-0", Dispatch.REFUND_NO)),
                 new OrderReviewed(approved, "acme", "T-1", "prv_1", "APPROVED", null, 2, false, null, null),
-                new OrderReviewed(rejected, "acme", "T-1", "prv_2", "REJECTED", null, 2, true, null, null));
+                new OrderReviewed(rejected, "acme", "T-1", "prv_2", "REJECTED", null, 2, true, null, null),
+                paid(rejected).setAtRisk(true).build());
 
         try (var service = start()) {
             await().atMost(PATIENCE).untilAsserted(() -> {
@@ -170,6 +170,7 @@ class ShippingIT {
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (SpecificRecord event : events) {
                 var record = records.of(id(), event);
+                record.headers().add("ce_type", event.getSchema().getName().getBytes(UTF_8));
                 producer.send(new ProducerRecord<>(record.topic(), null, record.key(), record.value(), record.headers()));
             }
         }
