@@ -34,7 +34,7 @@ final class FailedPullIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             postgres            | 500 | no such host   | {"message": "dial tcp: no such host"}
-            postgres            | 200 | unexpected EOF | {"status": "Pulling"} {"errorDetail": {"message": "unexpected EOF"}}
+            postgres            | 200 | unexpected EOF | {"status": "Pulling"} {"error": "unexpected EOF", "errorDetail": {"message": "unexpected EOF"}}
             testcontainers/ryuk | 500 | no such host   | {"message": "dial tcp: no such host"}
             """)
     void a_failed_pull_is_not_repeated_and_names_the_setting(String missing, int status, String cause, String body)
