@@ -425,6 +425,10 @@ services:
       PAYSAGA_CONSOLE_INSTANCES_INVENTORY: http://inventory:9080/
       PAYSAGA_CONSOLE_INSTANCES_ACCOUNT: http://account:9080/
       PAYSAGA_CONSOLE_INSTANCES_NOTIFICATION: http://notification:9080/
+      # A service of your own, while it runs: see docs/starter/add-a-service.md.
+      PAYSAGA_CONSOLE_GUEST_URL: http://guest.paysaga.internal:8080/
+      PAYSAGA_CONSOLE_GUEST_MANAGEMENTURL: http://guest.paysaga.internal:9080/
+      PAYSAGA_CONSOLE_GUEST_TOPICS: .+
       PAYSAGA_RECONCILIATION_SIGNING_KEY: /run/secrets/signing/private.pem
       PAYSAGA_CONSOLE_PUBLICURL: "http://localhost:${PAYSAGA_CONSOLE_PORT:-8080}"
       PAYSAGA_CONSOLE_APIURL: "http://127.0.0.1:${PAYSAGA_ORDER_PORT:-8081}"

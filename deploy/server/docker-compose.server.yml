@@ -191,6 +191,9 @@ services:
       PAYSAGA_CONSOLE_APIURL: ${PAYSAGA_PUBLIC_URL:?}
       PAYSAGA_CONSOLE_TRACEURL: !reset null
       PAYSAGA_CONSOLE_COMPOSEDEMO: !reset null
+      PAYSAGA_CONSOLE_GUEST_URL: !reset null
+      PAYSAGA_CONSOLE_GUEST_MANAGEMENTURL: !reset null
+      PAYSAGA_CONSOLE_GUEST_TOPICS: !reset null
       PAYSAGA_CONSOLE_DISK: /disk
     # Stays empty. It shows the free space of the disk that holds the other volumes.
     volumes: ["disk:/disk:ro"]

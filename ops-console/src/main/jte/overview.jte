@@ -13,9 +13,14 @@
 @for(var account : page.refusing())
 <div class="note bad"><p><strong>${account.merchantId()} cannot take card payments.</strong> ${Text.words(account.provider())} ${account.keyRejected() ? "rejects its API key" : "refuses its payment pages"}. <a href="${frame.root()}/providers">See the provider's response</a>.</p></div>
 @endfor
+!{var guest = page.guest();}
+@if(page.guestHasTrouble())
+<div class="note warn" id="guest"><p><strong>${guest.name()} reports a problem.</strong> <a href="${frame.root()}/system#${guest.name()}">Check it on the System page</a>.</p>
+<ul>@for(String trouble : guest.troubles())<li>${trouble}</li>@endfor</ul></div>
+@endif
 @template.part.disputes(frame = frame, rows = page.disputes(), caption = "Open disputes", time = "Evidence due")
 @template.part.disputes(frame = frame, rows = page.reviews(), caption = "Open fraud reviews", time = "Capture before")
-@if(page.waiting().isEmpty() && page.refusing().isEmpty() && page.disputes().isEmpty() && page.reviews().isEmpty())
+@if(page.waiting().isEmpty() && page.refusing().isEmpty() && page.disputes().isEmpty() && page.reviews().isEmpty() && !page.guestHasTrouble())
 <p class="empty">@if(page.missing().isEmpty())Nothing needs attention.@else Nothing in the available services.@endif</p>
 @elseif(!page.waiting().isEmpty())
 <ul class="tiles">
@@ -23,6 +28,9 @@
 <li><a href="${frame.root()}${waiting.address()}"><span class="count">${waiting.count()}</span> ${waiting.what()}@if(!waiting.money().isEmpty())<span class="more">${waiting.money()}</span>@endif</a></li>
 @endfor
 </ul>
+@endif
+@if(guest != null && guest.isStopped())
+<p class="more" id="guest">${guest.name()} is not running, so its work orders and parked events are not shown. It last responded at @template.part.time(at = guest.respondedAt())</p>
 @endif
 @if(page.figures() != null)
 <h2 id="days">Last 30 days</h2>

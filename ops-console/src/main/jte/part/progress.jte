@@ -155,6 +155,19 @@
 </table>
 </div>
 </details>
+@if(!page.guestEvents().isEmpty())
+<div class="scroll" tabindex="0" role="region" aria-label="Events of your services">
+<table class="stack" id="guest-events">
+<caption>Events of your services</caption>
+<thead><tr><th scope="col">Time</th><th scope="col">Event</th><th scope="col">From</th><th scope="col">Topic</th></tr></thead>
+<tbody>
+@for(var event : page.guestEvents())
+<tr><td data-label="Time">@template.part.time(at = event.at())</td><td data-label="Event">${event.type()}</td><td data-label="From">${event.sender()}</td><td data-label="Topic">${event.topic()}</td></tr>
+@endfor
+</tbody>
+</table>
+</div>
+@endif
 </div>
 </div>
 @if(!page.workOrders().isEmpty())

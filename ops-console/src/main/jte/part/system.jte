@@ -19,6 +19,8 @@
 <span class="state good">Healthy</span>
 @elseif(instance.status() == Status.IMPAIRED)
 <span class="state warn">Degraded</span>
+@elseif(row.stoppedGuest())
+<span class="state plain">Not running</span>
 @else
 <span class="state bad">Down</span>
 @endif

@@ -19,9 +19,13 @@ services:
     build: .
     # May read the public key, which belongs to the user who started Paysaga.
     user: "0:0"
-    networks: [default, paysaga]
-    ports: ["127.0.0.1:${SERVER_PORT:-8090}:8080"]
+    networks:
+      default: {}
+      # Paysaga's console looks for the service under this name, at the ports 8080 and 9080.
+      paysaga: { aliases: [guest.paysaga.internal] }
+    ports: ["127.0.0.1:${SERVER_PORT:-${PAYSAGA_GUEST_PORT:-8090}}:8080"]
     environment:
+      MANAGEMENT_SERVER_PORT: 9080
       SPRING_DATASOURCE_URL: jdbc:postgresql://database:5432/shipping
       SPRING_DATASOURCE_USERNAME: shipping
       SAGA_RELAY_USERNAME: shipping

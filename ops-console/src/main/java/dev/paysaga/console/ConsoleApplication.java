@@ -1,6 +1,7 @@
 package dev.paysaga.console;
 
 import dev.paysaga.console.shared.ConsoleProperties;
+import dev.paysaga.console.shared.GuestProperties;
 import dev.paysaga.console.shared.SystemProperties;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.saga.approval.ApprovalLimits;
@@ -14,7 +15,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 /** Starts the console. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableScheduling
-@EnableConfigurationProperties({ConsoleProperties.class, SystemProperties.class})
+@EnableConfigurationProperties({ConsoleProperties.class, GuestProperties.class, SystemProperties.class})
 public class ConsoleApplication {
 
     public static void main(String[] args) {

@@ -329,7 +329,8 @@ final class ComposeFilesIT {
                 .toIterable()
                 .contains("backup")
                 .doesNotContain("shop", "sandbox", "saga", "cli");
-        assertThat(services.toString()).doesNotContain("SPRING_APPLICATION_JSON", "ORDER_DEADLINES", "COMPOSEDEMO");
+        assertThat(services.toString())
+                .doesNotContain("SPRING_APPLICATION_JSON", "ORDER_DEADLINES", "COMPOSEDEMO", "CONSOLE_GUEST");
         assertThat(services.findValues("ports")).containsExactly(services.at("/caddy/ports"));
         assertThat(services.at("/caddy/ports").findValuesAsText("published")).containsExactly("80", "443");
         assertThat(services.findValuesAsText("pull_policy")).containsOnly("never");

@@ -3,6 +3,7 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.stack.bench.ConsoleClient;
 import dev.paysaga.stack.client.Services;
 import dev.paysaga.stack.events.Tail;
 import dev.paysaga.stack.processes.PaymentSystem;
@@ -58,8 +59,7 @@ final class ServiceGuide implements AutoCloseable {
                         // A reader ends these with Ctrl-C.
                         .replace("--from-beginning", "--no-follow"))
                 .collect(Collectors.joining("\n"));
-        CommandLine.Result result =
-                paysaga.program("env", "SERVER_PORT=0", "MANAGEMENT_SERVER_PORT=0", "bash", "-ec", script);
+        CommandLine.Result result = paysaga.program("bash", "-ec", script);
         assertThat(result.code()).as(result.output()).isZero();
         return result.output();
     }
@@ -98,6 +98,21 @@ final class ServiceGuide implements AutoCloseable {
         assertThat(events(system, "shipping.events", "OrderShipped"))
                 .containsOnlyOnce(order.apply("K-1").path("orderId").asText())
                 .doesNotContain(refunded);
+        assertInConsole(system, order.apply("K-1").path("orderId").asText());
+    }
+
+    private static void assertInConsole(PaymentSystem system, String shippedOrder) {
+        try (var console = new ConsoleClient(system)) {
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        assertThat(console.page("/system")).containsPattern("(?s)<tr id=\"shipping\">(?:(?!</tr>).)*Healthy");
+                        assertThat(console.page("/parked-events?service=shipping"))
+                                .contains(">shipping</option>", "No parked events.");
+                        assertThat(console.page("/orders/" + shippedOrder)).contains("OrderShipped");
+                    });
+        }
     }
 
     /** The key of each distinct event. */

@@ -31,6 +31,7 @@ public final class Ports {
             Map.entry("registry", 8085),
             Map.entry("sandbox", 8087),
             Map.entry("shop", 8088),
+            Map.entry("guest", 8090),
             Map.entry("kafka", 9092),
             Map.entry("pooler", 5438),
             Map.entry("order-db", 5433),
@@ -163,6 +164,8 @@ public final class Ports {
         ports.add(controller());
         ports.add(of("sandbox"));
         ports.add(of("shop"));
+        ports.add(of("guest"));
+        ports.add(management("guest"));
         ports.add(of("pooler"));
         return ports;
     }

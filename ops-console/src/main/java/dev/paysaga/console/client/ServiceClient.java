@@ -3,6 +3,7 @@ package dev.paysaga.console.client;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.paysaga.console.shared.ConsoleProperties;
+import dev.paysaga.console.shared.GuestProperties;
 import dev.paysaga.events.internal.ReleasedRefusals;
 import dev.paysaga.saga.web.Problem;
 import jakarta.servlet.ServletContext;
@@ -22,14 +23,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -68,6 +73,13 @@ public final class ServiceClient implements AutoCloseable {
     private final AtomicLong changes = new AtomicLong();
     private final Map<String, URI> addresses;
     private final Supplier<URI> console;
+    private final @Nullable URI guestAddress;
+
+    /** A page can still ask for a guest that has stopped since it listed the services. */
+    private final Set<String> guestNames = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable String runningGuest;
+
     private final HttpClient http = HttpClient.newBuilder()
             .version(Version.HTTP_1_1)
             .connectTimeout(CONNECT_TIMEOUT)
@@ -85,18 +97,43 @@ public final class ServiceClient implements AutoCloseable {
             .build();
 
     /** The console calls itself over HTTP, too. Its port is known once its server has started. */
-    ServiceClient(ConsoleProperties properties, Environment environment, ServletContext server) {
+    ServiceClient(ConsoleProperties properties, GuestProperties guest, Environment environment, ServletContext server) {
+        this.guestAddress = guest.url();
         this.addresses = Map.copyOf(properties.services());
         this.console = () -> URI.create("http://127.0.0.1:" + environment.getRequiredProperty("local.server.port")
                 + server.getContextPath() + "/");
     }
 
-    /** The names of all services. */
+    /** The names of all services, with a guest while it runs. */
     public List<String> services() {
+        var names = new ArrayList<>(configured());
+        String guest = runningGuest;
+        if (guest != null) {
+            names.add(guest);
+        }
+        return names;
+    }
+
+    /** The names of the services that must run. */
+    public List<String> configured() {
         var names = new ArrayList<>(new TreeSet<>(addresses.keySet()));
         names.remove(CONSOLE);
         names.addLast(CONSOLE);
         return names;
+    }
+
+    /** @param name of the service that runs at {@code paysaga.console.guest.url}; null if none does */
+    public void useGuest(@Nullable String name) {
+        if (name != null) {
+            guestNames.add(name);
+        }
+        runningGuest = name;
+    }
+
+    /** Sends a GET request to a guest whose name is not known yet. */
+    public <T> Reply<T> getFromGuest(String path, Class<T> type, String token) {
+        URI address = Objects.requireNonNull(guestAddress).resolve(path);
+        return send("guest", request(address, token).timeout(READ_TIMEOUT).GET(), type);
     }
 
     /** Sends a GET request. */
@@ -234,13 +271,17 @@ public final class ServiceClient implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(String service, String path, String token) {
-        return HttpRequest.newBuilder(address(service).resolve(path))
+        return request(address(service).resolve(path), token);
+    }
+
+    private static HttpRequest.Builder request(URI address, String token) {
+        return HttpRequest.newBuilder(address)
                 .header("Authorization", "Bearer " + token)
                 .header("Accept", "application/json");
     }
 
     private URI address(String service) {
-        URI known = addresses.get(service);
+        URI known = guestNames.contains(service) ? guestAddress : addresses.get(service);
         if (known != null) {
             return known;
         }

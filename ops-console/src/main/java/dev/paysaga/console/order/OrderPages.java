@@ -14,6 +14,8 @@ import dev.paysaga.console.page.MergedList;
 import dev.paysaga.console.page.MergedList.Row;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.recording.EventStore;
+import dev.paysaga.console.recording.GuestEventStore;
+import dev.paysaga.console.recording.GuestEventStore.GuestEvent;
 import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.console.shared.SystemProperties;
@@ -58,6 +60,7 @@ public class OrderPages {
     private final ServiceClient services;
     private final ActionFlow flow;
     private final EventStore recorded;
+    private final GuestEventStore guestEvents;
     private final SystemProperties properties;
 
     OrderPages(
@@ -68,6 +71,7 @@ public class OrderPages {
             ServiceClient services,
             ActionFlow flow,
             EventStore recorded,
+            GuestEventStore guestEvents,
             SystemProperties properties) {
         this.pages = pages;
         this.index = index;
@@ -76,6 +80,7 @@ public class OrderPages {
         this.services = services;
         this.flow = flow;
         this.recorded = recorded;
+        this.guestEvents = guestEvents;
         this.properties = properties;
     }
 
@@ -100,6 +105,7 @@ public class OrderPages {
             List<Reply<?>> missing,
             Map<UUID, Integer> redeliveries,
             SagaPicture picture,
+            List<GuestEvent> guestEvents,
             @Nullable Trace trace,
             @Nullable PayerItem payer,
             @Nullable OrderSummary summary,
@@ -187,6 +193,7 @@ public class OrderPages {
                 missing(statement.missing(), orders.missing()),
                 redeliveries,
                 SagaPicture.of(statement, standing, redeliveries, parked),
+                guestEvents.of(id),
                 seen == null || seen.traceId() == null ? null : trace(seen.traceId()),
                 statement.cardPayments().isEmpty() ? null : payer(id),
                 item != null && (item.isCard() || item.order().reason() != null) ? reader.summary(id) : null,

@@ -16,6 +16,8 @@ import dev.paysaga.console.provider.ProviderPage.Providers;
 import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.recording.OrderIndex.Filter;
 import dev.paysaga.console.recording.SeenOrder;
+import dev.paysaga.console.system.Guest;
+import dev.paysaga.console.system.GuestJobs;
 import dev.paysaga.console.workorder.WorkOrderPages;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -55,12 +57,15 @@ public class OverviewPage {
     private final ServiceClient services;
     private final DifferenceStore differences;
     private final OrderIndex orders;
+    private final GuestJobs guests;
 
-    OverviewPage(Pages pages, ServiceClient services, DifferenceStore differences, OrderIndex orders) {
+    OverviewPage(
+            Pages pages, ServiceClient services, DifferenceStore differences, OrderIndex orders, GuestJobs guests) {
         this.pages = pages;
         this.services = services;
         this.differences = differences;
         this.orders = orders;
+        this.guests = guests;
     }
 
     /**
@@ -84,6 +89,7 @@ public class OverviewPage {
      * What the page shows.
      *
      * @param figures null if account-service is unavailable
+     * @param guest null if none has run lately
      */
     public record Content(
             List<Waiting> waiting,
@@ -91,7 +97,12 @@ public class OverviewPage {
             @Nullable DailyFigures figures,
             String zone,
             List<SeenOrder> latest,
-            List<Reply<?>> missing) {
+            List<Reply<?>> missing,
+            @Nullable Guest guest) {
+
+        public boolean guestHasTrouble() {
+            return guest != null && !guest.troubles().isEmpty();
+        }
 
         /** The accounts that should take payments and cannot. */
         public List<ProviderAccount> refusing() {
@@ -172,7 +183,9 @@ public class OverviewPage {
                 quiet,
                 "/orders?unsettled=true&quiet=5&method=WALLET");
         Providers cards = Objects.requireNonNullElse(value(providers, missing), new Providers(List.of(), List.of()));
-        return pages.show("overview", new Content(waiting, cards, value(figures, missing), zone, latest(), missing));
+        return pages.show(
+                "overview",
+                new Content(waiting, cards, value(figures, missing), zone, latest(), missing, guests.guest()));
     }
 
     /** No reply if the console does not know the service. */

@@ -8,12 +8,14 @@ import org.springframework.stereotype.Component;
 
 /** Deletes recorded events after their retention period. */
 @Component
-record RecordingJobs(EventStore events, ConsoleProperties properties) implements SchedulingConfigurer {
+record RecordingJobs(EventStore events, GuestEventStore guestEvents, ConsoleProperties properties)
+        implements SchedulingConfigurer {
 
     private static final Duration DELETE_EVERY = Duration.ofHours(1);
 
     @Override
     public void configureTasks(ScheduledTaskRegistrar registrar) {
         registrar.addFixedDelayTask(() -> events.deleteOld(properties.keepEvents()), DELETE_EVERY);
+        registrar.addFixedDelayTask(() -> guestEvents.deleteOld(properties.keepEvents()), DELETE_EVERY);
     }
 }

@@ -41,6 +41,10 @@ public record Instance(
         return status != Status.DOWN || problems.contains(ServiceClient.TOO_SLOW);
     }
 
+    Instance named(String name) {
+        return new Instance(name, address, status, problems, relay, relayLagSeconds, lanes, parked, version);
+    }
+
     static Instance down(String service, @Nullable String address, @Nullable String problem) {
         return new Instance(
                 service,

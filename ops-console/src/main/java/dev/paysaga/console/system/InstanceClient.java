@@ -92,7 +92,7 @@ final class InstanceClient implements AutoCloseable {
         }
     }
 
-    private Instance read(String service, URI address) {
+    Instance read(String service, URI address) {
         String name = address.getHost() + ":" + address.getPort();
         try {
             JsonNode health = get(address.resolve("/actuator/health"));

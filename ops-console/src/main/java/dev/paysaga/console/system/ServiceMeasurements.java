@@ -33,7 +33,7 @@ final class ServiceMeasurements {
      */
     public Map<String, Double> take() {
         List<Reply<Backlog>> replies = services.getAll(
-                services.services(), service -> SystemReader.STATEMENT + "workOrders", Backlog.class, token.get());
+                services.configured(), service -> SystemReader.STATEMENT + "workOrders", Backlog.class, token.get());
         var values = new TreeMap<String, Double>();
         // Without a value the line in the chart would end, and not show that all is decided.
         samples.latest(SUSPENSE).keySet().forEach(currency -> values.put(SUSPENSE + currency, 0.0));

@@ -24,6 +24,7 @@ public class SystemPage {
 
     private final Pages pages;
     private final SystemReader system;
+    private final GuestJobs guests;
     private final ObjectProvider<LocalProcesses> processes;
     private final ObjectProvider<TrafficPages> traffic;
     private final boolean composeDemo;
@@ -31,12 +32,14 @@ public class SystemPage {
     SystemPage(
             Pages pages,
             SystemReader system,
+            GuestJobs guests,
             ObjectProvider<LocalProcesses> processes,
             ObjectProvider<TrafficPages> traffic,
             SystemProperties properties) {
         this.composeDemo = properties.composeDemo();
         this.pages = pages;
         this.system = system;
+        this.guests = guests;
         this.processes = processes;
         this.traffic = traffic;
     }
@@ -46,11 +49,13 @@ public class SystemPage {
      *
      * @param anchor for links to it: the service, or the name of the process; null for further replicas
      * @param process null unless it can be killed and started here
+     * @param stoppedGuest whether it is a guest that does not run, which is no failure
      */
     public record Row(
             @Nullable String anchor,
             Instance instance,
-            @Nullable LocalProcess process) {}
+            @Nullable LocalProcess process,
+            boolean stoppedGuest) {}
 
     /**
      * What the page shows.
@@ -95,7 +100,10 @@ public class SystemPage {
                     .findFirst()
                     .orElse(null);
             String anchor = process == null ? instance.service() : process.name();
-            rows.add(new Row(anchors.add(anchor) ? anchor : null, instance, process));
+            rows.add(new Row(anchors.add(anchor) ? anchor : null, instance, process, false));
+        }
+        if (guests.guest() instanceof Guest guest) {
+            rows.add(new Row(guest.name(), guest.instance(), null, guest.isStopped()));
         }
         List<LocalProcess> servers = all.stream()
                 .filter(process -> rows.stream().noneMatch(row -> Objects.equals(row.process(), process)))

@@ -45,7 +45,7 @@ public final class SystemReader {
 
     /** @param token with which a service is asked whose replicas are not known */
     public SystemState read(String token) {
-        List<String> all = services.services();
+        List<String> all = services.configured();
         var found = new ArrayList<>(instances.read(properties.instances()));
         services.getAll(
                         all.stream()
@@ -81,7 +81,7 @@ public final class SystemReader {
     }
 
     /** The response to {@link #STATEMENT}. */
-    record Backlog(@Nullable Watermark watermark, List<OpenAmount> workOrders) {
+    record Backlog(@Nullable String service, @Nullable Watermark watermark, List<OpenAmount> workOrders) {
 
         /** The age in seconds of the oldest event that a service has stored and not published. */
         double relayLag() {

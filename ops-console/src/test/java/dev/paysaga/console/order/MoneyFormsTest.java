@@ -79,6 +79,7 @@ class MoneyFormsTest {
                 List.of(),
                 Map.of(),
                 new SagaPicture(List.of(), Set.of(), 0),
+                List.of(),
                 null,
                 null,
                 null,

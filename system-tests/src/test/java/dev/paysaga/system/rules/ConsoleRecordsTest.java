@@ -47,6 +47,7 @@ final class ConsoleRecordsTest {
 
     private static final Set<String> NOT_FROM_A_SERVICE = Set.of(
             "ConsoleProperties",
+            "GuestProperties",
             "SystemProperties",
             "SessionTokens",
             "SignInCookie$Remembered",
@@ -191,6 +192,7 @@ final class ConsoleRecordsTest {
         ((List<?>) ReflectionTestUtils.getField(starter, "OWN"))
                 .forEach(section -> add(sections, (StatementSection) section));
         sections.put("watermark", JsonShape.ofQuery((String) ReflectionTestUtils.getField(starter, "WATERMARK")));
+        sections.put("service", JsonShape.UNKNOWN);
         sections.put("complete", JsonShape.UNKNOWN);
         JsonShape statement = JsonShape.object(sections)
                 .with(

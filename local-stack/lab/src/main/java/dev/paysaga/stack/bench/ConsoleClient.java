@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The pages of the web console, as a signed-in operator gets them. */
-final class ConsoleClient implements AutoCloseable {
+public final class ConsoleClient implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -33,7 +33,7 @@ final class ConsoleClient implements AutoCloseable {
      *
      * @throws IllegalStateException if the console refuses it
      */
-    ConsoleClient(PaymentSystem system) {
+    public ConsoleClient(PaymentSystem system) {
         address = URI.create("http://127.0.0.1:" + system.ports().of("console").number() + "/");
         Matcher csrf = CSRF.matcher(page("/sign-in"));
         if (!csrf.find()) {
@@ -56,7 +56,7 @@ final class ConsoleClient implements AutoCloseable {
      * @param path with its query
      * @throws IllegalStateException if it is answered with an error
      */
-    String page(String path) {
+    public String page(String path) {
         return send(HttpRequest.newBuilder(address.resolve(path)));
     }
 

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What the console's page "System" needs: the replicas of all services, and the program that kills and starts processes. They are
- * arguments, because the processes that the console starts inherit its environment.
+ * What the console's page "System" needs: the replicas of all services, a guest, and the program that kills and starts processes. They
+ * are arguments, because the processes that the console starts inherit its environment.
  */
 final class ConsoleArguments {
 
@@ -43,6 +43,10 @@ final class ConsoleArguments {
         instances.put(
                 Databases.CONSOLE, address(ports.management(Databases.CONSOLE).number()));
         instances.forEach((service, addresses) -> arguments.add(PREFIX + "instances." + service + "=" + addresses));
+        arguments.add(PREFIX + "guest.url=" + address(ports.of(Guest.NAME).number()));
+        arguments.add(PREFIX + "guest.management-url="
+                + address(ports.management(Guest.NAME).number()));
+        arguments.add(PREFIX + "guest.topics=.+");
         for (String server : List.of("kafka", "registry", "sandbox")) {
             arguments.add(port(server, ports.of(server).number()));
         }

@@ -18,11 +18,11 @@ import java.util.Properties;
 
 /**
  * A service that the user develops and runs beside the stack. It gets a database, and a file for Spring Boot with the settings of the
- * database, Kafka, the registry and tokens.
+ * database, Kafka, the registry and tokens, and with the ports at which the console looks for it.
  */
 final class Guest {
 
-    private static final String NAME = "guest";
+    static final String NAME = "guest";
 
     private final Databases databases;
     private final Topology topology;
@@ -85,6 +85,11 @@ final class Guest {
         settings.put(
                 "spring.security.oauth2.resourceserver.jwt.public-key-location",
                 secrets.publicKey().toUri().toString());
+        // Not as server.port, which would override a port that the service has chosen.
+        settings.put("paysaga.guest.port", Integer.toString(ports.of(NAME).number()));
+        settings.put(
+                "paysaga.guest.management-port",
+                Integer.toString(ports.management(NAME).number()));
         return settings;
     }
 
