@@ -21,7 +21,7 @@
 @template.part.disputes(frame = frame, rows = page.disputes(), caption = "Open disputes", time = "Evidence due")
 @template.part.disputes(frame = frame, rows = page.reviews(), caption = "Open fraud reviews", time = "Capture before")
 @if(page.waiting().isEmpty() && page.refusing().isEmpty() && page.disputes().isEmpty() && page.reviews().isEmpty() && !page.guestHasTrouble())
-<p class="empty">@if(page.missing().isEmpty())Nothing needs attention.@else Nothing in the available services.@endif</p>
+<p class="empty">@if(page.missing().isEmpty() && (guest == null || !guest.isStopped()))Nothing needs attention.@else Nothing in the available services.@endif</p>
 @elseif(!page.waiting().isEmpty())
 <ul class="tiles">
 @for(var waiting : page.waiting())

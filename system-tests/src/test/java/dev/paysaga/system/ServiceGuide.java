@@ -107,7 +107,8 @@ final class ServiceGuide implements AutoCloseable {
                     .atMost(PATIENCE)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
-                        assertThat(console.page("/system")).containsPattern("(?s)<tr id=\"shipping\">(?:(?!</tr>).)*Healthy");
+                        assertThat(console.page("/system"))
+                                .containsPattern("(?s)<tr id=\"shipping\">(?:(?!</tr>).)*Healthy");
                         assertThat(console.page("/parked-events?service=shipping"))
                                 .contains(">shipping</option>", "No parked events.");
                         assertThat(console.page("/orders/" + shippedOrder)).contains("OrderShipped");

@@ -13,6 +13,7 @@ import dev.paysaga.console.page.Cursor;
 import dev.paysaga.console.page.MergedList;
 import dev.paysaga.console.page.MergedList.Row;
 import dev.paysaga.console.page.Pages;
+import dev.paysaga.console.page.Text;
 import dev.paysaga.console.recording.EventStore;
 import dev.paysaga.console.recording.GuestEventStore;
 import dev.paysaga.console.recording.GuestEventStore.GuestEvent;
@@ -22,6 +23,7 @@ import dev.paysaga.console.shared.SystemProperties;
 import dev.paysaga.console.webhook.WebhookDeliveryItem;
 import dev.paysaga.reconciliation.Standing;
 import dev.paysaga.reconciliation.Standing.Open;
+import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.saga.web.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,7 +176,9 @@ public class OrderPages {
                 operator.token());
         WebhookDeliveryItem.Page deliveries = deliveries(statement, operator);
         MergedList<WorkOrderItem> orders = MergedList.workOrders(workOrders.join(), Cursor.parse(null));
-        MergedList<ParkedEventItem> events = MergedList.parkedEvents(parkedEvents.join(), Cursor.parse(null));
+        var parkedReplies = new ArrayList<>(parkedRejections(statement, operator));
+        parkedReplies.addAll(parkedEvents.join());
+        MergedList<ParkedEventItem> events = MergedList.parkedEvents(parkedReplies, Cursor.parse(null));
         Standing standing = standing(statement, orders.rows(), events.rows());
         Map<UUID, Integer> redeliveries = recorded.redeliveries(id.toString());
         Set<SagaHistory.Parked> parked = events.rows().stream()
@@ -203,6 +207,22 @@ public class OrderPages {
                 item != null && item.order().reference() instanceof String reference
                         ? receipts.of(item.merchant(), List.of(reference))
                         : List.of());
+    }
+
+    /** The user's own services may park the rejection of a request. It has the request's key, which begins with the merchant. */
+    private List<Reply<ParkedEventItem.Page>> parkedRejections(OrderStatement statement, Operator operator) {
+        OrderItem item = statement.item();
+        if (item == null) {
+            return List.of();
+        }
+        return services.getAll(
+                services.services().stream()
+                        .filter(service ->
+                                !Statements.SERVICES.contains(service) && !service.equals(ServiceClient.CONSOLE))
+                        .toList(),
+                service -> "v1/parked-events?key=" + Text.encoded(item.merchant() + "/" + statement.orderId()),
+                ParkedEventItem.Page.class,
+                operator.token());
     }
 
     private @Nullable PayerItem payer(UUID id) {

@@ -116,6 +116,15 @@ class GuestIT extends PagesServer {
     }
 
     @Test
+    void a_parked_rejection_of_its_request_appears_on_the_order_page() throws Exception {
+        run(NAME);
+        String parked = guest.responses.put("/v1/parked-events", "{}");
+        guest.responses.put("/v1/parked-events?key=acme%2F" + ORDER, parked);
+
+        assertThat(page("/orders/" + ORDER)).contains(NAME + " could not handle an event of this order");
+    }
+
+    @Test
     void the_overview_names_an_event_that_it_retries_while_its_health_is_still_up() throws Exception {
         run(NAME);
         assertThat(page("/")).doesNotContain("reports a problem");
