@@ -39,7 +39,7 @@ record Dispatch(JdbcClient jdbc, TransactionOperations transaction, EventPublish
         UUID id = due.orderId();
         Shipment order = jdbc.sql("select *, due_at < now() - interval '1 min' as outdated from shipments where order_id = ? for update")
                 .param(id).query(Shipment.class).single();
-        Assert.state(!order.heldBack(), "Held back by a refund, dispute or review: settle this order by hand");
+        Assert.state(!order.heldBack(), "Held back by a refund, dispute or review. Settle the order by hand, and skip this event");
         if (order.atRisk() || order.outdated()) {
             // After an outage, a refund may wait behind this event. The order becomes due again later, and in another place of the queue.
             jdbc.sql("update shipments set dispatched = false, changed_at = now() + random() * interval '30 s' where order_id = ?")

@@ -13,4 +13,5 @@ saga:
 # The stand-in books no real parcel. Set CARRIER_URL to the API that does.
 carrier.url: stand-in
 
+# The console recognizes the service by these details.
 management.endpoint.health.show-details: always
