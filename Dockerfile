@@ -22,7 +22,7 @@ FROM build AS layers
 ARG SERVICE
 RUN if [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ]; then \
         mkdir -p /layers/dependencies /layers/snapshot-dependencies /layers/application \
-        && cp */${SERVICE}/target/*-boot.jar /layers/application/application.jar; \
+        && cp $(ls stripe-${SERVICE}/target/*-boot.jar examples/${SERVICE}/target/*-boot.jar 2> /dev/null) /layers/application/application.jar; \
     else \
         java -Djarmode=tools -jar $(ls ${SERVICE}-service/target/*-boot.jar ops-${SERVICE}/target/*-boot.jar 2> /dev/null) \
             extract --layers --destination /layers --application-filename application.jar; \
@@ -31,7 +31,7 @@ RUN if [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ]; then \
 RUN find /layers -type f -exec touch --date 1980-02-01T00:00Z {} +
 
 FROM build AS cli-jars
-RUN mkdir /cli && cp -r local-stack/target/lib /cli/ && cp local-stack/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
+RUN mkdir /cli && cp -r cli/target/lib /cli/ && cp cli/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
     && rm -f /cli/lib/embedded-postgres-binaries-* \
     && find */src/main/resources/db saga-starter/*/src/main/resources/db -name 'V*.sql' -printf '%f\n' | sort -u > /cli/migrations
 

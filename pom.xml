@@ -22,7 +22,7 @@
         <module>saga-starter</module>
         <module>saga-starter/testkit</module>
         <module>account-service/statements</module>
-        <module>local-stack/sandbox</module>
+        <module>stripe-sandbox</module>
         <module>ops-console/reconciliation</module>
         <module>account-service</module>
         <module>ops-console</module>
@@ -35,8 +35,8 @@
         <module>saga-starter/bom</module>
         <module>saga-starter/archetype</module>
         <module>examples/shop</module>
-        <module>local-stack</module>
-        <module>local-stack/lab</module>
+        <module>cli</module>
+        <module>chaos</module>
         <module>distribution</module>
         <module>system-tests</module>
     </modules>

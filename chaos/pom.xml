@@ -5,7 +5,7 @@
         <groupId>dev.paysaga</groupId>
         <artifactId>paysaga</artifactId>
         <version>${revision}</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../pom.xml</relativePath>
     </parent>
     <artifactId>stack-lab</artifactId>
     <description>Chaos and benchmarks: the commands "paysaga chaos" and "paysaga bench".</description>
@@ -70,7 +70,7 @@
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The launcher adds all jars in this folder to the class path of local-stack. -->
+                        <!-- The launcher adds all jars in this folder to the class path of the command line. -->
                         <id>additional-libraries</id>
                         <phase>package</phase>
                         <goals>

@@ -5,7 +5,7 @@
         <groupId>dev.paysaga</groupId>
         <artifactId>paysaga</artifactId>
         <version>${revision}</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../pom.xml</relativePath>
     </parent>
     <artifactId>payment-sandbox</artifactId>
     <description>A stand-in for Stripe with a pay page and injectable faults.</description>

@@ -40,7 +40,7 @@
             <outputDirectory>app</outputDirectory>
         </fileSet>
         <fileSet>
-            <directory>../local-stack/target</directory>
+            <directory>../cli/target</directory>
             <outputDirectory>app</outputDirectory>
             <includes>
                 <include>local-stack-${project.version}.jar</include>
@@ -51,14 +51,14 @@
             </excludes>
         </fileSet>
         <fileSet>
-            <directory>../local-stack/lab/target</directory>
+            <directory>../chaos/target</directory>
             <outputDirectory>app/lab</outputDirectory>
             <includes>
                 <include>*.jar</include>
             </includes>
         </fileSet>
         <fileSet>
-            <directory>../local-stack/target/registry</directory>
+            <directory>../cli/target/registry</directory>
             <outputDirectory>registry</outputDirectory>
         </fileSet>
         <fileSet>

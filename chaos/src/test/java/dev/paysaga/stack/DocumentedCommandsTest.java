@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("rules")
 class DocumentedCommandsTest {
 
-    private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path HOME = Path.of("..").toAbsolutePath().normalize();
 
     /** At the beginning of a line or of inline code, up to an explanation, a comment, a pipe or the end of the code. */
     private static final Pattern COMMAND = Pattern.compile(

@@ -29,10 +29,10 @@ class LauncherScriptTest {
         Files.copy(Path.of("..", "paysaga"), home.resolve("paysaga"));
         program(home.resolve("paysaga"), Files.readString(Path.of("..", "paysaga")));
         Files.createFile(home.resolve("pom.xml"));
-        Files.createDirectories(home.resolve("local-stack/src/main/java"));
-        Files.createDirectories(home.resolve("local-stack/target"));
-        Files.createFile(home.resolve("local-stack/target/local-stack-1.jar"));
-        Files.createFile(home.resolve("local-stack/target/paysaga.built"));
+        Files.createDirectories(home.resolve("cli/src/main/java"));
+        Files.createDirectories(home.resolve("cli/target"));
+        Files.createFile(home.resolve("cli/target/local-stack-1.jar"));
+        Files.createFile(home.resolve("cli/target/paysaga.built"));
     }
 
     @Test
@@ -46,7 +46,7 @@ class LauncherScriptTest {
 
         assertThat(result.output)
                 .contains("java of twenty-five")
-                .contains("local-stack/target/local-stack-1.jar:")
+                .contains("cli/target/local-stack-1.jar:")
                 .contains("up --fresh");
         assertThat(result.code).isZero();
     }
@@ -94,7 +94,7 @@ class LauncherScriptTest {
     @Test
     void the_message_without_maven_tells_how_to_install_it() throws Exception {
         jdk("twenty-five", "25.0.3");
-        Files.delete(home.resolve("local-stack/target/paysaga.built"));
+        Files.delete(home.resolve("cli/target/paysaga.built"));
 
         Result result = run(home, Map.of(), "up");
 
@@ -108,7 +108,7 @@ class LauncherScriptTest {
     void an_old_maven_is_reported() throws Exception {
         jdk("twenty-five", "25.0.3");
         maven("3.6.3");
-        Files.delete(home.resolve("local-stack/target/paysaga.built"));
+        Files.delete(home.resolve("cli/target/paysaga.built"));
 
         assertThat(run(home, Map.of(), "up").output)
                 .contains("I need Maven 3.8 or newer, and")
@@ -120,8 +120,8 @@ class LauncherScriptTest {
     void the_project_is_built_once_and_again_after_a_source_was_deleted() throws Exception {
         jdk("twenty-five", "25.0.3");
         maven("3.8.7");
-        Path source = Files.createFile(home.resolve("local-stack/src/main/java/Some.java"));
-        touch(home.resolve("local-stack/target/paysaga.built"), -10);
+        Path source = Files.createFile(home.resolve("cli/src/main/java/Some.java"));
+        touch(home.resolve("cli/target/paysaga.built"), -10);
 
         assertThat(run(home, Map.of(), "up").output)
                 .contains("[1/1] everything")
@@ -141,7 +141,7 @@ class LauncherScriptTest {
         program(
                 folder.resolve("bin/mvn"),
                 "case $* in *-v*) echo Apache Maven 3.9.9;; *) echo \"[ERROR] maven fails\"; exit 1;; esac");
-        Files.delete(home.resolve("local-stack/target/paysaga.built"));
+        Files.delete(home.resolve("cli/target/paysaga.built"));
 
         Result first = run(home, Map.of(), "up");
 

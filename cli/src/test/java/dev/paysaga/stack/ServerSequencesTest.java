@@ -50,7 +50,7 @@ class ServerSequencesTest {
         shell("""
                 mkdir -p bin engine/images engine/containers
                 cp -R "$SOURCE"/{paysaga,Dockerfile,docker-compose.yml,deploy} .
-                install "$SOURCE/local-stack/src/test/resources/simulated-docker.sh" bin/docker
+                install "$SOURCE/cli/src/test/resources/simulated-docker.sh" bin/docker
                 ln -s /bin/true bin/sleep && ln -s /bin/true bin/lscpu
                 """);
         pull("first");

@@ -70,7 +70,7 @@ public record Layout(Path home, Path state) {
     public Path commandLine() {
         return isInstallation()
                 ? only(app(), "local-stack-*[0-9].jar")
-                : only(home.resolve("local-stack/target"), "local-stack-*[0-9].jar");
+                : only(home.resolve("cli/target"), "local-stack-*[0-9].jar");
     }
 
     /** The program {@code paysaga}, which started this one. */
@@ -86,7 +86,7 @@ public record Layout(Path home, Path state) {
     }
 
     public Path registry() {
-        return isInstallation() ? home.resolve("registry") : home.resolve("local-stack/target/registry");
+        return isInstallation() ? home.resolve("registry") : home.resolve("cli/target/registry");
     }
 
     private Path only(Path folder, String name) {

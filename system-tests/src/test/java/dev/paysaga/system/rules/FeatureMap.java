@@ -63,7 +63,7 @@ final class FeatureMap {
         return new TreeMap<>(Map.of(
                 "account-service", read("account-service", "dev.paysaga.account"),
                 "ops-console", read("ops-console", "dev.paysaga.console"),
-                "local-stack", read("local-stack", "dev.paysaga.stack")));
+                "cli", read("cli", "dev.paysaga.stack")));
     }
 
     private static FeatureMap read(String module, String rootPackage) throws IOException {

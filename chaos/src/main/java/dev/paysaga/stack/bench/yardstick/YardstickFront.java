@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The process of a yardstick. It has order-service's web server, filters, token check and settings, and no messaging. The
  * Idempotency-Key and the response are part of the order's transaction, which is the cheapest correct way here.
  *
- * <p>Its class path is order-service and this module, so the classes that it uses cannot use those of local-stack.
+ * <p>Its class path is order-service and this module, so the classes that it uses cannot use those of the command line.
  */
 @RestController
 @EnableAutoConfiguration(

@@ -162,7 +162,7 @@ final class PostgresBinaries {
                 .findFirst()
                 .orElseThrow(() -> new StackFailure("There are no PostgreSQL binaries for "
                         + System.getProperty("os.name") + " on " + System.getProperty("os.arch")
-                        + " among the libraries: see the profiles of local-stack/pom.xml."));
+                        + " among the libraries: see the profiles of cli/pom.xml."));
     }
 
     private static void unpack(InputStream archive, Path target) throws IOException {
