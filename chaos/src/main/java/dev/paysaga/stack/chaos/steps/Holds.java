@@ -100,13 +100,18 @@ final class Holds {
                     service,
                     trials.stream()
                             .map(trial -> service.equals(trial.step.service())
-                                    ? rule(
-                                            trial,
-                                            "",
-                                            trial.step.kind() == Step.Kind.EVENT ? trial.input : trial.step.detail())
+                                    ? rule(trial, "", markOf(trial))
                                     : rule(trial, "*", ""))
                             .collect(Collectors.joining()));
         }
+    }
+
+    private static String markOf(Trial trial) {
+        return switch (trial.step.kind()) {
+            case EVENT -> trial.input;
+            case CALLBACK -> "callback";
+            case REQUEST, RESPONSE -> trial.step.firstEvent();
+        };
     }
 
     /** Gives these orders their cues. */

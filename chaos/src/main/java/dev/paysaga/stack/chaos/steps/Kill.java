@@ -116,7 +116,7 @@ record Kill(PaymentSystem system, NetworkFaults network, Holds holds, Broker bro
     private Sighting look(Trial trial, boolean waited) {
         List<String> events = holds.events(trial);
         boolean recorded = events.isEmpty()
-                ? trial.step.kind() != Step.Kind.EVENT || !broker.wouldRedeliver(trial.step.detail(), trial.input)
+                ? trial.step.kind() != Step.Kind.EVENT || !broker.wouldRedeliver(trial.step.group(), trial.input)
                 : holds.isRecordedByRelay(trial);
         return new Sighting(waited, holds.isCommitted(trial), events.size(), broker.count(events), recorded);
     }

@@ -14,9 +14,10 @@ import java.util.Map;
  * One transaction of a service on the path of an order.
  *
  * @param cue what sets it off
- * @param detail the consumer group of an EVENT; the first event that a REQUEST or RESPONSE publishes
+ * @param group the consumer group of an EVENT; otherwise empty
+ * @param firstEvent the type of the first event that a REQUEST or RESPONSE publishes; otherwise empty
  */
-record Step(Flow flow, String service, Kind kind, Cue cue, String detail) {
+record Step(Flow flow, String service, Kind kind, Cue cue, String group, String firstEvent) {
 
     enum Kind {
         /** Of a merchant. */
@@ -26,6 +27,15 @@ record Step(Flow flow, String service, Kind kind, Cue cue, String detail) {
         /** A worker records what the provider has responded. */
         RESPONSE,
         EVENT
+    }
+
+    /** Transactions that are held side by side need different merchants, or they would wait for each other's accounts and stock. */
+    enum Merchant {
+        FOR_FORWARD_EVENTS,
+        FOR_COMPENSATIONS,
+        FOR_REQUESTS,
+        FOR_PAYMENT_RESPONSES,
+        FOR_REFUND_RESPONSES
     }
 
     sealed interface Cue {}
@@ -48,18 +58,18 @@ record Step(Flow flow, String service, Kind kind, Cue cue, String detail) {
                 index++) {
             if (actions.getOrDefault(Action.PAY, -1) == index) {
                 lastCue.put("account", new ByClient(Action.PAY));
-                steps.add(new Step(flow, "account", Kind.CALLBACK, new ByClient(Action.PAY), "callback"));
+                steps.add(new Step(flow, "account", Kind.CALLBACK, new ByClient(Action.PAY), "", ""));
             }
             Trail.Event event = trail.events().get(index);
             if (!trail.isReaction(event) && transactions.add(event.service() + event.at())) {
                 Cue cue = lastCue.getOrDefault(event.service(), new ByClient(flow.start()));
-                steps.add(new Step(
-                        flow, event.service(), steps.isEmpty() ? Kind.REQUEST : Kind.RESPONSE, cue, event.type()));
+                Kind kind = steps.isEmpty() ? Kind.REQUEST : Kind.RESPONSE;
+                steps.add(new Step(flow, event.service(), kind, cue, "", event.type()));
             }
             for (String group : event.groups()) {
                 var cue = new ByEvent(event.service(), event.type());
                 lastCue.put(Trail.serviceOf(group), cue);
-                steps.add(new Step(flow, Trail.serviceOf(group), Kind.EVENT, cue, group));
+                steps.add(new Step(flow, Trail.serviceOf(group), Kind.EVENT, cue, group, ""));
             }
         }
         // After its first step, a refund through Kafka is a wallet refund.
@@ -73,17 +83,17 @@ record Step(Flow flow, String service, Kind kind, Cue cue, String detail) {
                         ? "RefundOrder"
                         : flow.start() == Action.PLACE ? "POST /v1/orders" : "POST /v1/orders/{id}/refunds";
             case CALLBACK -> "provider's callback";
-            case RESPONSE -> "provider's response: " + detail;
+            case RESPONSE -> "provider's response: " + firstEvent;
             case EVENT -> ((ByEvent) cue).type();
         };
     }
 
-    /** Transactions that are held side by side need different merchants, or they would wait for each other's accounts and stock. */
-    int merchant() {
+    Merchant merchant() {
         return switch (kind) {
-            case EVENT -> detail.endsWith(".forward") ? 0 : 1;
-            case REQUEST, CALLBACK -> 2;
-            case RESPONSE -> flow.start() == Action.PLACE ? 3 : 4;
+            case EVENT -> group.endsWith(".forward") ? Merchant.FOR_FORWARD_EVENTS : Merchant.FOR_COMPENSATIONS;
+            case REQUEST, CALLBACK -> Merchant.FOR_REQUESTS;
+            case RESPONSE ->
+                flow.start() == Action.PLACE ? Merchant.FOR_PAYMENT_RESPONSES : Merchant.FOR_REFUND_RESPONSES;
         };
     }
 

@@ -71,8 +71,8 @@ public final class StepRun implements AutoCloseable {
         scouts.forEach(scout -> steps.addAll(scout.steps()));
         out.printf("Undisturbed orders have taken %d steps. Holding orders at each of them:%n", steps.size());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Consumer<Trial> start = trial -> threads.execute(
-                    () -> clients.follow(trial.step.flow(), trial.step.merchant(), trial.number, trial));
+            Consumer<Trial> start = trial -> threads.execute(() ->
+                    clients.follow(trial.step.flow(), trial.step.merchant().ordinal(), trial.number, trial));
             try {
                 for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                     round(groups(steps), true, start, restart);
