@@ -98,14 +98,13 @@ public final class BenchCommand extends PaysagaCommand {
         }
         return new Target(
                 order,
-                services.address("inventory"),
-                services.address("account"),
+                services,
                 system.bootstrapServers(),
                 Databases.SERVICES.stream()
                         .collect(Collectors.toMap(Function.identity(), name -> () -> databases.administer(name))),
-                (merchant, scopes) -> services.token(merchant, List.of(scopes)),
                 () -> system.states().stream()
-                        .collect(Collectors.toMap(PaymentSystem.State::name, PaymentSystem.State::rssBytes)));
+                        .collect(Collectors.toMap(PaymentSystem.State::name, PaymentSystem.State::rssBytes)),
+                false);
     }
 
     @Command(

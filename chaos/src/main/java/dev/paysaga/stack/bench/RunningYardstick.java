@@ -29,15 +29,7 @@ final class RunningYardstick implements AutoCloseable {
         this.process = new CommandProcess(LIMIT, "the yardstick " + yardstick, yardstick.create(system));
         URI address = URI.create("http://127.0.0.1:" + process.await(LISTENING).group(1));
         process.discardOutput();
-        var services = new Services(system);
-        this.shop = Shop.stocked(new Target(
-                List.of(address),
-                address,
-                address,
-                "",
-                Map.of(),
-                (merchant, scopes) -> services.token(merchant, List.of(scopes)),
-                Map::of));
+        this.shop = Shop.stocked(new Target(List.of(address), new Services(system), "", Map.of(), Map::of, false));
     }
 
     /** @param orders committed in this time */

@@ -91,7 +91,8 @@ final class SettlementBench {
     private Run measure(Shop shop, int entries) throws SQLException {
         String merchant = "bank-" + Long.toString(System.currentTimeMillis(), 36);
         accepted(new LedgerClient(
-                        target.account().resolve("/"), () -> target.tokens().token(merchant, "accounts:write"))
+                        target.services().address("account").resolve("/"),
+                        () -> target.services().token(merchant, List.of("accounts:write")))
                 .post("v1/accounts", Map.of("accountId", "shop", "kind", "MERCHANT", "currency", "EUR")));
         BankDeposits deposits = BankDeposits.make(account, merchant, entries);
         byte[] file = deposits.statement().camt().getBytes(StandardCharsets.UTF_8);

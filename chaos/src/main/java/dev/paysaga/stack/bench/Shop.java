@@ -1,5 +1,6 @@
 package dev.paysaga.stack.bench;
 
+import dev.paysaga.stack.client.Merchant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,7 +13,10 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A merchant with enough money in its customers' wallets and enough stock, and the HTTP client of its customers. */
+/**
+ * A merchant with enough money in its customers' wallets and enough stock. It sends the measured requests itself, because
+ * {@link Merchant} retries refusals and limits concurrency.
+ */
 final class Shop {
 
     static final int WALLETS = 100;
@@ -33,7 +37,7 @@ final class Shop {
             .build();
 
     private Shop(Target target, String merchant, int products) {
-        this(target, merchant, products, target.tokens().token(merchant, SCOPES.toArray(String[]::new)));
+        this(target, merchant, products, target.services().token(merchant, SCOPES));
     }
 
     private Shop(Target target, String merchant, int products, String token) {
@@ -72,23 +76,13 @@ final class Shop {
     }
 
     private void stockUp() {
-        post(target.account(), "/v1/accounts", "{\"accountId\":\"shop\",\"kind\":\"MERCHANT\",\"currency\":\"EUR\"}");
+        Merchant owner = target.services().merchant(merchant);
+        owner.openMerchantAccount("shop", "EUR");
         for (int wallet = 0; wallet < WALLETS; wallet++) {
-            String id = "payer-" + wallet;
-            post(
-                    target.account(),
-                    "/v1/accounts",
-                    "{\"accountId\":\"" + id + "\",\"kind\":\"WALLET\",\"currency\":\"EUR\"}");
-            post(
-                    target.account(),
-                    "/v1/accounts/" + id + "/deposits",
-                    "{\"depositNo\":\"d-" + id + "\",\"amount\":1000000000}");
+            owner.openWallet("payer-" + wallet, "EUR", 1_000_000_000);
         }
         for (int product = 0; product < PRODUCTS; product++) {
-            post(
-                    target.inventory(),
-                    "/v1/stock/sku-" + product + "/receipts",
-                    "{\"receiptNo\":\"r-" + product + "\",\"quantity\":100000000}");
+            owner.receive("sku-" + product, "r-" + product, 100_000_000);
         }
     }
 
@@ -112,14 +106,9 @@ final class Shop {
 
     /** Requests a refund of one cent. */
     void refund(String orderId, String refundNo) {
-        post(
-                target.order().getFirst(),
-                "/v1/orders/" + orderId + "/refunds",
-                "{\"refundNo\":\"" + refundNo + "\",\"amount\":1}");
-    }
-
-    private void post(URI base, String path, String body) {
-        HttpResponse<String> answer = send(base, path, body);
+        String path = "/v1/orders/" + orderId + "/refunds";
+        HttpResponse<String> answer =
+                send(target.order().getFirst(), path, "{\"refundNo\":\"" + refundNo + "\",\"amount\":1}");
         if (answer.statusCode() >= 300) {
             throw new IllegalStateException("POST " + path + " answered " + answer.statusCode() + ": " + answer.body());
         }
