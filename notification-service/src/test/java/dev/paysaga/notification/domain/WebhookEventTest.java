@@ -9,6 +9,7 @@ import dev.paysaga.events.EventParked;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderRefundFailed;
 import dev.paysaga.events.OrderRefunded;
+import dev.paysaga.events.PayerBalance;
 import dev.paysaga.events.SagaStuck;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.WorkOrderOpened;
@@ -17,6 +18,8 @@ import dev.paysaga.events.WorkOrderSubject;
 import dev.paysaga.notification.domain.WebhookEvent.OrderMoney;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -41,15 +44,15 @@ class WebhookEventTest {
     private static final UUID OTHER = new UUID(0x7000, 0x8000_0000_0000_0001L);
 
     @Test
-    void the_body_is_written_as_the_documentation_shows_it() {
-        var paid = WebhookEvent.of(
-                Reactions.on(new OrderPaid(ORDER, "acme", "T-1001", "EUR", 600L, null)), 1, TIME, OrderMoney.NONE);
+    void the_body_is_written_as_the_documentation_shows_it() throws IOException {
+        OrderPaid event = OrderPaid.newBuilder(new OrderPaid(ORDER, "acme", "T-1001", "EUR", 600L, null))
+                .setPayerBalance(new PayerBalance(600L, 0L, 0L))
+                .build();
 
-        assertThat(JSON.writeValueAsString(paid.body()))
-                .isEqualTo(
-                        "{\"type\":\"order.paid\",\"timestamp\":\"2026-12-22T16:26:40.000Z\",\"data\":{"
-                                + "\"orderId\":\"018f0000-0000-7000-8000-00000000000a\",\"outTradeNo\":\"T-1001\","
-                                + "\"merchantId\":\"acme\",\"status\":\"PAID\",\"currency\":\"EUR\",\"amount\":600,\"sequence\":1}}");
+        var paid = WebhookEvent.of(Reactions.on(event), 1, TIME, OrderMoney.NONE);
+
+        assertThat(Files.readAllLines(Path.of("../docs/integrate/webhooks.md")))
+                .contains(JSON.writeValueAsString(paid.body()));
     }
 
     @Test
