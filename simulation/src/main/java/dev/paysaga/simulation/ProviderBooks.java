@@ -227,6 +227,7 @@ record ProviderBooks(
                         ? List.of()
                         : List.of(new Snapshot.Dispute("dp", captured, verdict, open, null, disputed)),
                 review == null ? null : new Snapshot.Review("prv", review, null),
-                stage == Stage.OPEN || stage == Stage.PAGE_CLOSED ? null : PAYER);
+                stage == Stage.OPEN || stage == Stage.PAGE_CLOSED ? null : PAYER,
+                null);
     }
 }

@@ -173,7 +173,10 @@ final class CardMutations {
                 null,
                 s.references(),
                 refunds,
-                s.disputes());
+                s.disputes(),
+                null,
+                null,
+                null);
     }
 
     static Payment with(Payment payment, Set<Fact> facts, @Nullable Snapshot last) {

@@ -53,6 +53,7 @@ import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.simulation.AccountRole.Money;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -134,8 +135,10 @@ final class CheckoutMutants {
                                 : super.request(call, payment);
                     }
                 }),
-                processingAs("a processing payment is not posted", Snapshot.Status.CAPTURED),
-                processingAs("a processing payment has not ended", Snapshot.Status.CLOSED),
+                processingAs("a processing payment is not posted", ids -> Snapshot.captured(EUR, PRICE, ids, PRICE)),
+                processingAs(
+                        "a processing payment has not ended",
+                        ids -> Snapshot.unpaid(Snapshot.Status.CLOSED, EUR, PRICE, ids)),
                 snapshot(
                         "PaymentProcessing is published also for a canceled order",
                         BY_DEBIT,
@@ -258,25 +261,12 @@ final class CheckoutMutants {
         });
     }
 
-    private static Mutant processingAs(String safeguard, Snapshot.Status status) {
-        long captured = status == Snapshot.Status.CAPTURED ? PRICE : 0;
+    private static Mutant processingAs(String safeguard, Function<Snapshot.References, Snapshot> changed) {
         return snapshot(
                 safeguard,
                 BY_DEBIT.and(IN_TIME),
                 (shown, payment, accounts) -> REAL.snapshot(
-                        shown.status() == Snapshot.Status.PROCESSING
-                                ? new Snapshot(
-                                        status,
-                                        EUR,
-                                        PRICE,
-                                        captured,
-                                        null,
-                                        false,
-                                        null,
-                                        shown.references(),
-                                        List.of(),
-                                        List.of())
-                                : shown,
+                        shown.status() == Snapshot.Status.PROCESSING ? changed.apply(shown.references()) : shown,
                         payment,
                         accounts));
     }

@@ -58,7 +58,7 @@ record CardView(
     static CardView of(Card card, boolean forOperator) {
         Snapshot last = card.snapshot();
         String page = card.pageReference();
-        Snapshot.References started = page == null ? null : new Snapshot.References(page, null, null, null);
+        Snapshot.References started = page == null ? null : Snapshot.References.ofPage(page);
         return new CardView(
                 card.providerAccountId(),
                 last == null ? started : last.references(),

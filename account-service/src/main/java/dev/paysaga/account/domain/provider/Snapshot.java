@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything the provider knows about one payment.
+ * Everything the provider knows about one payment. Start with the factory for its status, and add the rest with the {@code with} methods.
  *
  * @param currency ISO 4217, upper case
  * @param total the amount that the payer was asked for
@@ -40,7 +40,8 @@ public record Snapshot(
         disputes = List.copyOf(disputes);
     }
 
-    /** Without instructions. */
+    /** @deprecated use {@link #unpaid}, {@link #held} or {@link #captured(String, long, References, long)} */
+    @Deprecated(since = "0.8.0")
     public Snapshot(
             Status status,
             String currency,
@@ -70,7 +71,8 @@ public record Snapshot(
                 null);
     }
 
-    /** Without a payer. */
+    /** @deprecated use {@link #unpaid}, {@link #held} or {@link #captured(String, long, References, long)} */
+    @Deprecated(since = "0.8.0")
     public Snapshot(
             Status status,
             String currency,
@@ -98,7 +100,8 @@ public record Snapshot(
                 null);
     }
 
-    /** Without a review. */
+    /** @deprecated use {@link #unpaid}, {@link #held} or {@link #captured(String, long, References, long)} */
+    @Deprecated(since = "0.8.0")
     public Snapshot(
             Status status,
             String currency,
@@ -124,20 +127,59 @@ public record Snapshot(
                 null);
     }
 
-    public Snapshot withoutPayer() {
-        return with(refunds, disputes, review, null);
+    /**
+     * Nothing is held or captured.
+     *
+     * @param status OPEN, PROCESSING or CLOSED
+     */
+    public static Snapshot unpaid(Status status, String currency, long total, References references) {
+        return of(status, currency, total, 0, null, references);
     }
 
-    public Snapshot withReview(@Nullable Review next) {
-        return with(refunds, disputes, next, payer);
+    public static Snapshot held(String currency, long total, References references, Instant captureBefore) {
+        return of(Status.HELD, currency, total, 0, captureBefore, references);
+    }
+
+    public static Snapshot captured(String currency, long total, References references, long captured) {
+        return of(Status.CAPTURED, currency, total, captured, null, references);
+    }
+
+    private static Snapshot of(
+            Status status, String currency, long total, long captured, @Nullable Instant before, References ids) {
+        return new Snapshot(
+                status, currency, total, captured, before, false, null, ids, List.of(), List.of(), null, null, null);
+    }
+
+    public Snapshot withExpired(boolean next) {
+        return with(next, declineCode, refunds, disputes, review, payer, instructions);
+    }
+
+    public Snapshot withDeclineCode(@Nullable String next) {
+        return with(expired, next, refunds, disputes, review, payer, instructions);
     }
 
     public Snapshot withRefunds(List<Refund> next) {
-        return with(next, disputes, review, payer);
+        return with(expired, declineCode, next, disputes, review, payer, instructions);
     }
 
     public Snapshot withDisputes(List<Dispute> next) {
-        return with(refunds, next, review, payer);
+        return with(expired, declineCode, refunds, next, review, payer, instructions);
+    }
+
+    public Snapshot withReview(@Nullable Review next) {
+        return with(expired, declineCode, refunds, disputes, next, payer, instructions);
+    }
+
+    public Snapshot withPayer(@Nullable Payer next) {
+        return with(expired, declineCode, refunds, disputes, review, next, instructions);
+    }
+
+    public Snapshot withoutPayer() {
+        return withPayer(null);
+    }
+
+    public Snapshot withInstructions(@Nullable Instructions next) {
+        return with(expired, declineCode, refunds, disputes, review, payer, next);
     }
 
     /** With this refund added, or in place of the one with its id. */
@@ -145,11 +187,17 @@ public record Snapshot(
         var byId = new LinkedHashMap<String, Refund>();
         refunds.forEach(refund -> byId.put(refund.id(), refund));
         byId.put(changed.id(), changed);
-        return with(List.copyOf(byId.values()), disputes, review, payer);
+        return withRefunds(List.copyOf(byId.values()));
     }
 
     private Snapshot with(
-            List<Refund> refunds, List<Dispute> disputes, @Nullable Review review, @Nullable Payer payer) {
+            boolean expired,
+            @Nullable String declineCode,
+            List<Refund> refunds,
+            List<Dispute> disputes,
+            @Nullable Review review,
+            @Nullable Payer payer,
+            @Nullable Instructions instructions) {
         return new Snapshot(
                 status,
                 currency,
@@ -224,6 +272,11 @@ public record Snapshot(
             @Nullable String charge,
             @Nullable String balanceTransaction,
             @Nullable String failureBalanceTransaction) {
+
+        /** Of a page that has no payment yet. */
+        public static References ofPage(String page) {
+            return new References(page, null, null, null, null);
+        }
 
         /** Without a failure. */
         public References(

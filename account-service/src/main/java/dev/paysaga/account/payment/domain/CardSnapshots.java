@@ -91,17 +91,8 @@ public final class CardSnapshots {
     }
 
     private static Snapshot closedPage(Snapshot open) {
-        return new Snapshot(
-                Snapshot.Status.CLOSED,
-                open.currency(),
-                open.total(),
-                0,
-                null,
-                false,
-                open.declineCode(),
-                open.references(),
-                List.of(),
-                List.of());
+        return Snapshot.unpaid(Snapshot.Status.CLOSED, open.currency(), open.total(), open.references())
+                .withDeclineCode(open.declineCode());
     }
 
     /** The provider's response cannot be understood. No money moves until one fits. */

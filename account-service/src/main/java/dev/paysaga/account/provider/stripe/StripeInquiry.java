@@ -121,17 +121,7 @@ final class StripeInquiry {
         };
         boolean complete = session.getStatus().equals("complete");
         if (session.getPaymentIntent() == null && !complete) {
-            return new Snapshot(
-                    unpaid,
-                    currency,
-                    total,
-                    0,
-                    null,
-                    false,
-                    null,
-                    new Snapshot.References(session.getId(), null, null, null),
-                    List.of(),
-                    List.of());
+            return Snapshot.unpaid(unpaid, currency, total, Snapshot.References.ofPage(session.getId()));
         }
         PaymentIntent intent = present(session.getPaymentIntentObject(), "payment_intent");
         Charge charge = intent.getLatestChargeObject();
@@ -144,46 +134,43 @@ final class StripeInquiry {
         Status status = status(intent, unpaid);
         Snapshot.Review review = review(intent);
         Snapshot.Payer payer = complete || PAGE_ENDED.contains(status) ? StripePayers.read(session, charge) : null;
-        if (status == Status.CAPTURED) {
-            // A later inquiry may follow a dispute's callback, and the flag may lag behind that.
-            boolean later =
-                    earlier != null && (earlier.status() == Status.CAPTURED || earlier.status() == Status.PROCESSING);
-            boolean undisputed = !later && charge != null && Boolean.FALSE.equals(charge.getDisputed());
-            long captured = amount(intent.getAmountReceived(), intent.getCurrency());
-            List<Snapshot.Refund> refunds = refunds(intent, present(charge, "latest_charge"));
-            return new Snapshot(
-                    status,
-                    currency,
-                    total,
-                    captured,
-                    null,
-                    false,
-                    null,
-                    references,
-                    refunds,
-                    undisputed ? List.of() : disputes(intent, refunds),
-                    review,
-                    payer);
-        }
-        if (status == Status.HELD && amount(intent.getAmountCapturable(), intent.getCurrency()) != total) {
+        Snapshot shown = switch (status) {
+            case CAPTURED -> captured(intent, total, references);
+            case HELD -> withFailure(held(intent, total, references), intent);
+            case PROCESSING ->
+                withFailure(Snapshot.unpaid(status, currency, total, references), intent)
+                        .withInstructions(StripeInstructions.read(intent));
+            case OPEN, CLOSED -> withFailure(Snapshot.unpaid(status, currency, total, references), intent);
+        };
+        return shown.withReview(review).withPayer(payer);
+    }
+
+    private Snapshot captured(PaymentIntent intent, long total, Snapshot.References references)
+            throws StripeException, ProviderFailure {
+        long captured = amount(intent.getAmountReceived(), intent.getCurrency());
+        Charge charge = present(intent.getLatestChargeObject(), "latest_charge");
+        List<Snapshot.Refund> refunds = refunds(intent, charge);
+        // A later inquiry may follow a dispute's callback, and the flag may lag behind that.
+        boolean later =
+                earlier != null && (earlier.status() == Status.CAPTURED || earlier.status() == Status.PROCESSING);
+        boolean undisputed = !later && Boolean.FALSE.equals(charge.getDisputed());
+        return Snapshot.captured(currency, total, references, captured)
+                .withRefunds(refunds)
+                .withDisputes(undisputed ? List.of() : disputes(intent, refunds));
+    }
+
+    private Snapshot held(PaymentIntent intent, long total, Snapshot.References references) throws ProviderFailure {
+        if (amount(intent.getAmountCapturable(), intent.getCurrency()) != total) {
             throw notUnderstood("a hold that differs from the total");
         }
-        Instant captureBefore = status == Status.HELD ? captureBefore(present(charge, "latest_charge")) : null;
-        boolean expired = complete && EXPIRY_REASONS.contains(String.valueOf(intent.getCancellationReason()));
-        return new Snapshot(
-                status,
-                currency,
-                total,
-                0,
-                captureBefore,
-                expired,
-                declineCode(intent.getLastPaymentError()),
-                references,
-                List.of(),
-                List.of(),
-                review,
-                payer,
-                status == Status.PROCESSING ? StripeInstructions.read(intent) : null);
+        Charge charge = present(intent.getLatestChargeObject(), "latest_charge");
+        return Snapshot.held(currency, total, references, captureBefore(charge));
+    }
+
+    private Snapshot withFailure(Snapshot uncaptured, PaymentIntent intent) {
+        boolean expired = session.getStatus().equals("complete")
+                && EXPIRY_REASONS.contains(String.valueOf(intent.getCancellationReason()));
+        return uncaptured.withExpired(expired).withDeclineCode(declineCode(intent.getLastPaymentError()));
     }
 
     /** Stripe does not document whether a payment still names its review once that is closed. */
@@ -346,20 +333,14 @@ final class StripeInquiry {
         return disputes;
     }
 
-    /** If a payment's money stays at PayPal, no balance transaction shows what a dispute takes. The dispute itself stands for one. */
+    /** If a payment's money stays at PayPal, no balance transaction shows what a dispute takes. A stand-in with the dispute's id shows it. */
     private List<Snapshot.BalanceTransaction> transactions(
             Dispute dispute, long amount, long unrefunded, PaymentIntent intent)
             throws StripeException, ProviderFailure {
-        if (earlier != null
-                && earlier.disputes().stream()
-                                .flatMap(old -> old.transactions().stream())
-                                .filter(old -> old.id().equals(dispute.getId()))
-                                .findAny()
-                                .orElse(null)
-                        instanceof Snapshot.BalanceTransaction posted) {
-            return "won".equals(dispute.getStatus())
-                    ? List.of(posted, new Snapshot.BalanceTransaction(posted.id() + "/won", -posted.amount()))
-                    : List.of(posted);
+        Snapshot.BalanceTransaction posted = postedStandIn(dispute);
+        if (posted != null) {
+            var reinstated = new Snapshot.BalanceTransaction(posted.id() + "/won", -posted.amount());
+            return "won".equals(dispute.getStatus()) ? List.of(posted, reinstated) : List.of(posted);
         }
         List<Snapshot.BalanceTransaction> stated =
                 new StripeDisputeAmounts(dispute, amount, currency, earlier).transactions();
@@ -367,6 +348,16 @@ final class StripeInquiry {
         return stated.isEmpty() && "lost".equals(dispute.getStatus()) && taken > 0 && bypassesBalance(intent)
                 ? List.of(new Snapshot.BalanceTransaction(dispute.getId(), -taken))
                 : stated;
+    }
+
+    /** The stand-in that an earlier snapshot has for this dispute. It stays as it is, because the ledger has posted it. */
+    private Snapshot.@Nullable BalanceTransaction postedStandIn(Dispute dispute) {
+        List<Snapshot.Dispute> known = earlier == null ? List.of() : earlier.disputes();
+        return known.stream()
+                .flatMap(old -> old.transactions().stream())
+                .filter(transaction -> transaction.id().equals(dispute.getId()))
+                .findAny()
+                .orElse(null);
     }
 
     private boolean bypassesBalance(PaymentIntent intent) throws StripeException, ProviderFailure {

@@ -59,8 +59,7 @@ class PagePollingTest {
     @CsvSource({"0, 6", "12, 6", "20, 10", "48, 24", "500, 24"})
     void the_pause_of_a_processing_payment_grows_with_its_age(long ageInHours, long pauseInHours) {
         var references = new Snapshot.References("cs", "pi", null, null);
-        var shown = new Snapshot(
-                Snapshot.Status.PROCESSING, "EUR", 1000, 0, null, false, null, references, List.of(), List.of());
+        var shown = Snapshot.unpaid(Snapshot.Status.PROCESSING, "EUR", 1000, references);
         Payment payment = CardSnapshots.on(shown, openPage(null), PaymentAccounts.NONE, START)
                 .payment();
 

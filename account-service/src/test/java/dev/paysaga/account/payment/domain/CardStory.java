@@ -250,7 +250,8 @@ final class CardStory {
                 null,
                 List.of("OPEN", "CLOSED", "DECLINED").contains(kind)
                         ? null
-                        : new Snapshot.Payer("sepa_debit", null, "3000", "payer@example.com"));
+                        : new Snapshot.Payer("sepa_debit", null, "3000", "payer@example.com"),
+                null);
     }
 
     List<UUID> openWorkOrders() {

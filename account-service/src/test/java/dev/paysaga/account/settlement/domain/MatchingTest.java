@@ -130,8 +130,7 @@ class MatchingTest {
             String statuses,
             String posted) {
         var references = new Snapshot.References("cs", "pi", "py", "txn_1", failure);
-        var payments = new PaymentFacts(
-                List.of(new Snapshot(status, currency, 1000, 0, null, false, null, references, List.of(), List.of())));
+        var payments = new PaymentFacts(List.of(Snapshot.unpaid(status, currency, 1000, references)));
         var lines = new ArrayList<>(List.of(ofStripe("txn_1", Line.Kind.CHARGE, 1000, "py")));
         if (second != null) {
             String[] part = second.split(" ");
@@ -163,7 +162,7 @@ class MatchingTest {
                 List.of(inDollars(1, Transfer.Kind.CHARGE, 1000), inDollars(1, Transfer.Kind.ADJUSTMENT, -1000));
 
         ManualMatch.Outcome outcome = new ManualMatch(
-                        List.of(), transfers.stream().map(ExpectedTransfer::id).toList(), "never settled")
+                        List.of(), transfers.stream().map(ExpectedTransfer::id).toList(), "never settled", null)
                 .decide(List.of(), transfers, List.of(BANK, STRIPE), NOW);
 
         assertThat(outcome.result().currency()).isEqualTo("USD");
@@ -310,7 +309,7 @@ class MatchingTest {
                 .getFirst()
                 .line());
         ExpectedTransfer withdrawal = withdrawal();
-        var byHand = new ManualMatch(List.of(posted.getFirst().id()), List.of(withdrawal.id()), "same");
+        var byHand = new ManualMatch(List.of(posted.getFirst().id()), List.of(withdrawal.id()), "same", null);
 
         assertThat(decide(bank, posted).transfers()).isEmpty();
         assertThat(List.of(
