@@ -64,7 +64,9 @@ class AwaitedEventsTest {
                 count(order, RefundStatus.SUSPENDED),
                 false,
                 false,
-                order.card().processing());
+                order.card().processing(),
+                false,
+                false);
     }
 
     private static int count(Order order, RefundStatus status) {

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Traffic(
         List<Request> requests, int held, int callbacksPending, long requestCount, long faultCount, long rateLimited) {
-    public Traffic(List<Request> requests, int held, int callbacksPending, long requestCount, long faultCount) {
-        this(requests, held, callbacksPending, requestCount, faultCount, 0);
-    }
 
     public List<Request> of(Operation operation) {
         return requests.stream()

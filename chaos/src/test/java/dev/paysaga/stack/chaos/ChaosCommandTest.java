@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.paysaga.reconciliation.Report;
 import dev.paysaga.stack.chaos.verdict.ChaosResult;
 import dev.paysaga.stack.chaos.verdict.Evidence;
+import dev.paysaga.stack.chaos.verdict.StepTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,7 +74,8 @@ final class ChaosCommandTest {
             """)
     void a_run_ends_with_its_verdict_and_the_next_command(
             String typed, int faults, String pending, String verdict, String next) {
-        var evidence = new Evidence(Evidence.Faults.injected(faults), Evidence.NONE.clients(), List.of(), true);
+        var evidence = new Evidence(
+                Evidence.Faults.injected(faults), Evidence.NONE.clients(), List.of(), true, StepTable.NONE);
         var books = new Report(List.of(), Map.of(), Set.of());
         var result = new ChaosResult(7, "", pending, books, List.of(), Map.of(), Map.of(), List.of(), evidence);
 

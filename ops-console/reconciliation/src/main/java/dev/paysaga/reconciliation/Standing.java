@@ -89,33 +89,6 @@ public record Standing(
             boolean queued,
             boolean replaced) {
 
-        /** Of an order without a reference. */
-        public State(
-                int state,
-                boolean stockCommitted,
-                boolean paymentCaptured,
-                boolean stockReleased,
-                boolean paymentVoided,
-                int requestedRefunds,
-                int suspendedRefunds,
-                boolean card,
-                boolean awaitsPayer,
-                boolean processing) {
-            this(
-                    state,
-                    stockCommitted,
-                    paymentCaptured,
-                    stockReleased,
-                    paymentVoided,
-                    requestedRefunds,
-                    suspendedRefunds,
-                    card,
-                    awaitsPayer,
-                    processing,
-                    false,
-                    false);
-        }
-
         private boolean awaitsEarlierOrder() {
             return queued && state == OrderState.CREATED;
         }

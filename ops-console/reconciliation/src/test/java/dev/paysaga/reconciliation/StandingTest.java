@@ -75,7 +75,8 @@ class StandingTest {
         published("inventory.events", "StockCommitted", "inventory", 9, "order");
         published("account.events", "PaymentCaptured", "account", 8);
 
-        Standing standing = of(new State(OrderState.CONFIRMED, true, false, false, false, 0, 0, false, false, false));
+        Standing standing =
+                of(new State(OrderState.CONFIRMED, true, false, false, false, 0, 0, false, false, false, false, false));
 
         assertThat(standing.reason()).isEqualTo(Reason.NOT_HANDLED);
         assertThat(standing.service()).isEqualTo("order");
@@ -105,8 +106,8 @@ class StandingTest {
                     .as(OrderState.name(state))
                     .isNotEmpty();
         }
-        assertThat(Standing.awaited(
-                        new State(OrderState.REFUNDING, true, true, false, false, 1, 0, false, false, false)))
+        assertThat(Standing.awaited(new State(
+                        OrderState.REFUNDING, true, true, false, false, 1, 0, false, false, false, false, false)))
                 .isNotEmpty();
     }
 
@@ -125,7 +126,8 @@ class StandingTest {
             int state, boolean awaitsPayer, String request, String handledBy, Reason reason, String text) {
         published("order.events", request, "order", 10, handledBy);
 
-        Standing standing = of(new State(state, false, false, true, false, 1, 0, true, awaitsPayer, false));
+        Standing standing =
+                of(new State(state, false, false, true, false, 1, 0, true, awaitsPayer, false, false, false));
 
         assertThat(standing.reason()).isEqualTo(reason);
         assertThat(standing.sentence()).contains(text);
@@ -134,7 +136,8 @@ class StandingTest {
     @ParameterizedTest
     @CsvSource({"22, can take days to decide.", "50, bounce is unlikely."})
     void a_processing_payment_is_explained_even_after_its_request_is_forgotten(int state, String text) {
-        Standing standing = of(new State(state, false, false, state == 50, false, 0, 0, true, false, true));
+        Standing standing =
+                of(new State(state, false, false, state == 50, false, 0, 0, true, false, true, false, false));
 
         assertThat(standing.reason()).isEqualTo(Reason.PROVIDER);
         assertThat(standing.sentence()).startsWith("The payment ").endsWith(text);
@@ -145,7 +148,7 @@ class StandingTest {
     }
 
     private static State order(int state) {
-        return new State(state, false, false, false, false, 0, 0, false, false, false);
+        return new State(state, false, false, false, false, 0, 0, false, false, false, false, false);
     }
 
     private void published(String topic, String type, String service, int secondsAgo, String... handledBy) {

@@ -8,6 +8,7 @@ import dev.paysaga.account.payment.domain.Reactions;
 import dev.paysaga.account.payment.domain.RefundReactions;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.payment.domain.policy.AttemptPolicy;
+import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.StockReserved;
@@ -86,7 +87,10 @@ final class AccountModel implements Model<AccountModel.Money> {
         Payment now = state.payment();
         return received.event() instanceof ResolveWorkOrder e
                 ? WorkOrderReactions.resolve(e, state.workOrders().get(e.getWorkOrderId()), now, accounts)
-                : Reactions.HANDLERS.decide(received.event(), new Reactions.State(now, accounts, () -> ATTEMPTS));
+                : Reactions.HANDLERS.decide(
+                        received.event(),
+                        new Reactions.State(
+                                now, accounts, () -> ATTEMPTS, () -> new CardContext(null, ATTEMPTS.now())));
     }
 
     private static @Nullable Decision due(Money state, UUID cause, PaymentAccounts accounts) {

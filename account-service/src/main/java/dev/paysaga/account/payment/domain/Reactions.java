@@ -110,15 +110,6 @@ public final class Reactions {
     public record State(
             Payment payment, PaymentAccounts accounts, Supplier<AttemptPolicy> attempts, Supplier<CardContext> card) {
 
-        /** For a merchant without a provider account. */
-        public State(Payment payment, PaymentAccounts accounts, Supplier<AttemptPolicy> attempts) {
-            this(
-                    payment,
-                    accounts,
-                    attempts,
-                    () -> new CardContext(null, attempts.get().now()));
-        }
-
         private boolean byCard() {
             return payment.card() != null;
         }

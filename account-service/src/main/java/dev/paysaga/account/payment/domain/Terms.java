@@ -21,11 +21,6 @@ public record Terms(
         @Nullable String orderNo,
         @Nullable String reference) {
 
-    /** Without an order number. */
-    public Terms(String payerAccount, @Nullable String merchantAccount, String currency, long amount) {
-        this(payerAccount, merchantAccount, currency, amount, null, null);
-    }
-
     public Terms {
         if (amount < 0) {
             throw new IllegalArgumentException(

@@ -23,10 +23,6 @@ public record ManualMatch(
         String note,
         @Nullable Boolean acceptDifference) {
 
-    public ManualMatch(List<UUID> lines, List<UUID> transfers, String note) {
-        this(lines, transfers, note, null);
-    }
-
     /** @param amount the larger of the money in and the money out, so it is positive also if the items cancel out */
     public record MatchResult(UUID matchId, String currency, long amount) {}
 

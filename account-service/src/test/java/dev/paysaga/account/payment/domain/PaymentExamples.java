@@ -28,7 +28,7 @@ public final class PaymentExamples {
     public static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
     static final AttemptPolicy ATTEMPTS = new AttemptPolicy(NOW, List.of(Duration.ofSeconds(1), Duration.ofSeconds(2)));
     static final List<RestockLine> ONE_TEA = List.of(new RestockLine("tea", 1L));
-    static final Terms TERMS = new Terms("m/w", "m/t", "EUR", 30);
+    static final Terms TERMS = new Terms("m/w", "m/t", "EUR", 30, null, null);
 
     private PaymentExamples() {}
 

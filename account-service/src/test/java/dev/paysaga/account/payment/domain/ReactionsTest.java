@@ -104,7 +104,7 @@ class ReactionsTest {
             Payment.Status status, String event, String payer, String merchant, String becomes, String events) {
         Payment payment = status == Payment.Status.UNSEEN
                 ? Payment.unseen(ORDER)
-                : new Payment(ORDER, "m", status, new Terms("m/w", "m/t", "EUR", 0), null, List.of(), 1);
+                : new Payment(ORDER, "m", status, new Terms("m/w", "m/t", "EUR", 0, null, null), null, List.of(), 1);
         var accounts = new PaymentAccounts(wallet("0/0", payer), merchantAccount(merchant));
 
         Decision decision = event.equals("StockReserved")

@@ -250,7 +250,7 @@ class AdjustmentsTest {
     @ValueSource(strings = {"PAYER m/w", "MERCHANT m/t", "NEITHER null"})
     void the_account_is_named_or_belongs_to_the_order(String sideAndAccount) {
         String[] words = sideAndAccount.split(" ");
-        var terms = new Terms("m/w", "m/t", "EUR", 30);
+        var terms = new Terms("m/w", "m/t", "EUR", 30, null, null);
         Payment payment = new Payment(ORDER, "m", Payment.Status.CAPTURED, terms, null, List.of(), 1);
         var byMerchant = new PostToSuspense(WORK_ORDER, ORDER, "m", null, words[0], "EUR", 10L, "alice", null);
         var byAnother = new PostToSuspense(WORK_ORDER, ORDER, "n", null, words[0], "EUR", 10L, "alice", null);

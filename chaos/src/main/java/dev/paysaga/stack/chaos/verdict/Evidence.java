@@ -14,13 +14,9 @@ import java.util.Set;
  */
 public record Evidence(Faults faults, Clients clients, List<Work> work, boolean finalOrderPaid, StepTable steps) {
 
-    public Evidence(Faults faults, Clients clients, List<Work> work, boolean finalOrderPaid) {
-        this(faults, clients, work, finalOrderPaid, StepTable.NONE);
-    }
-
     /** Of a run that has done nothing. */
     public static final Evidence NONE =
-            new Evidence(Faults.injected(0), new Clients(0, 0, "", List.of()), List.of(), false);
+            new Evidence(Faults.injected(0), new Clients(0, 0, "", List.of()), List.of(), false, StepTable.NONE);
 
     private static final int LEAST_PERCENT_FINISHED = 95;
 

@@ -16,8 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChaosResultTest {
 
-    private static final Evidence ENOUGH =
-            new Evidence(Evidence.Faults.injected(3), new Evidence.Clients(100, 100, "", List.of()), List.of(), true);
+    private static final Evidence ENOUGH = new Evidence(
+            Evidence.Faults.injected(3),
+            new Evidence.Clients(100, 100, "", List.of()),
+            List.of(),
+            true,
+            StepTable.NONE);
 
     private static final List<Difference> FINDING = List.of(new Difference("charged-twice", "order-1", "detail"));
 
@@ -48,7 +52,8 @@ final class ChaosResultTest {
                 new Evidence.Faults(faults, listOf(notInjected), listOf(notRecovered)),
                 new Evidence.Clients(clients, finished, "a time-out", List.of()),
                 List.of(new Evidence.Work("card order was paid", paid)),
-                finalOrder);
+                finalOrder,
+                StepTable.NONE);
 
         ChaosResult result = result("", List.of(), List.of(), List.of(), evidence);
 
@@ -61,7 +66,7 @@ final class ChaosResultTest {
     void a_route_that_never_responded_is_missing_evidence_however_few_clients_use_it() {
         var clients = new Evidence.Clients(100, 99, "a time-out", List.of("POST /v1/orders/{id}/captures"));
 
-        assertThat(new Evidence(ENOUGH.faults(), clients, List.of(), true).missing())
+        assertThat(new Evidence(ENOUGH.faults(), clients, List.of(), true, StepTable.NONE).missing())
                 .singleElement()
                 .asString()
                 .startsWith("POST /v1/orders/{id}/captures never responded");
@@ -72,7 +77,7 @@ final class ChaosResultTest {
         var schedule = List.of(new ScheduledFault(Duration.ZERO, Fault.KILL, "order", Duration.ZERO));
         Evidence.Faults faults = ENOUGH.faults().requiring(Set.of(Fault.KILL, Fault.TOPIC_RECREATED), schedule);
 
-        assertThat(new Evidence(faults, ENOUGH.clients(), List.of(), true).missing())
+        assertThat(new Evidence(faults, ENOUGH.clients(), List.of(), true, StepTable.NONE).missing())
                 .singleElement()
                 .asString()
                 .contains("too short for topic-recreated");

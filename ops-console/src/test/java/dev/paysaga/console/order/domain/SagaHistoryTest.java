@@ -98,7 +98,7 @@ class SagaHistoryTest {
 
     private List<String> steps(int state) {
         var order = new Standing.State(
-                state, false, false, false, false, state == REFUNDING ? 1 : 0, 0, false, false, false);
+                state, false, false, false, false, state == REFUNDING ? 1 : 0, 0, false, false, false, false, false);
         Standing standing = Standing.of(order, events, List.of(), List.of(), now);
         return new SagaHistory(events, calls, redeliveries, parked, unavailable, standing)
                 .steps(now).stream()
