@@ -35,7 +35,6 @@ final class DocumentsTest {
                     "choreography",
                     "configuration",
                     "console",
-                    "development",
                     "events",
                     "go-live",
                     "performance",
