@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @OnSharedStack
 class TutorialIT {
 
-    /** Commands, and their output if the page shows it. */
-    private static final Pattern STEP = Pattern.compile("```sh\n([^`]+)```\n(?:\n```text\n([^`]+)```)?");
+    /** Commands, their output if the page shows it, and another possible output if the next paragraph names one. */
+    private static final Pattern STEP = Pattern.compile(
+            "```sh\n([^`]+)```\n(?:\n```text\n([^`]+)```)?" + "(?:\n\n(?:.+\n)*?.*the only line is `([^`]+)`)?");
 
     private static final String END_OF_STEP = "end-of-step";
 
@@ -42,11 +43,13 @@ class TutorialIT {
         String[] outputs = result.output().replace("\r", "").split(END_OF_STEP + "\n", -1);
         for (int i = 0; i < steps.size(); i++) {
             if (steps.get(i).group(2) != null) {
-                assertThat(outputs[i])
-                        .as(steps.get(i).group(1))
-                        .matches(pattern(steps.get(i).group(2)));
+                assertThat(outputs[i]).as(steps.get(i).group(1)).matches(possibleOutputs(steps.get(i)));
             }
         }
+    }
+
+    private static String possibleOutputs(MatchResult step) {
+        return pattern(step.group(2)) + (step.group(3) == null ? "" : "|" + pattern(step.group(3) + "\n"));
     }
 
     /** An ellipsis stands for any text within its line. */
