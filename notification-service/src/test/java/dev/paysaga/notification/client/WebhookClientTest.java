@@ -38,7 +38,7 @@ class WebhookClientTest {
     private static final String BODY = "{\"type\":\"order.paid\",\"timestamp\":\"2026-12-22T16:26:40.000Z\",\"data\":{"
             + "\"orderId\":\"018f0000-0000-7000-8000-00000000000a\",\"outTradeNo\":\"T-1001\",\"merchantId\":\"acme\","
             + "\"status\":\"PAID\",\"currency\":\"EUR\",\"amount\":600,"
-            + "\"payerBalance\":{\"taken\":600,\"returned\":0,\"owedToPayer\":0},\"sequence\":1}}";
+            + "\"payerBalance\":{\"owedToPayer\":0,\"returned\":0,\"taken\":600},\"sequence\":1}}";
 
     /** Long enough for a loaded machine, and short enough to wait for. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -49,7 +49,7 @@ class WebhookClientTest {
     void the_signature_is_that_of_the_documentation() {
         var request = request(URI.create("https://shop.example/hooks"));
 
-        assertThat(Signatures.of(request, 1798000000)).isEqualTo("v1,C6ieQmIqxyhqywI6PFlrolyo53R8qvRxb2OdlEP3s14=");
+        assertThat(Signatures.of(request, 1798000000)).isEqualTo("v1,uZ794M8g5LKq/z0DUqxc8C55wG+JOJprwuKgCMeBV/Q=");
     }
 
     @Test
@@ -307,7 +307,7 @@ class WebhookClientTest {
             assertThat(receiver.requests().getFirst().headers())
                     .containsEntry("webhook-id", "01900000-0000-7000-8000-000000000001")
                     .containsEntry("webhook-timestamp", "1798000000")
-                    .containsEntry("webhook-signature", "v1,C6ieQmIqxyhqywI6PFlrolyo53R8qvRxb2OdlEP3s14=");
+                    .containsEntry("webhook-signature", "v1,uZ794M8g5LKq/z0DUqxc8C55wG+JOJprwuKgCMeBV/Q=");
         }
     }
 
