@@ -53,7 +53,7 @@ final class Attempts {
     }
 
     private static void record(References.Step step, LockedOrders orders, Cause trigger, @Nullable String traceparent) {
-        orders.recordAndPublish(
+        orders.record(
                 EventIds.derive(step.decision().order().orderId(), OrderService.SERVICE, step.cause(), 0),
                 new Cause(step.cause(), null, trigger.actor()),
                 step.decision(),

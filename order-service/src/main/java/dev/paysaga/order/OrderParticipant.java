@@ -102,7 +102,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
         return store.lock(orders, numbers, references, workOrders, trip);
     }
 
-    /** The events of orders are published when those are written, so that they keep their order with those of requests. */
+    /** Returns only events that no decision about an order made, such as rejections. {@link OrderWriter} appends the others. */
     @Override
     public List<SpecificRecord> react(ReceivedEvent event, LockedOrders orders) {
         return switch (event.body()) {
@@ -113,7 +113,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
             default -> {
                 Order now = order(event.body(), orders);
                 Decision decision = Reactions.on(event.body(), now);
-                orders.recordAndPublish(event.id(), event.cause(), decision, event.traceparent());
+                orders.record(event.id(), event.cause(), decision, event.traceparent());
                 // Also if nothing has changed: a recovery restores the outcome of one order, but does not act on it.
                 Attempts.dequeueBehind(decision.order(), orders, event.cause());
                 yield List.of();
@@ -126,7 +126,6 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
         writer.save(orders, trip);
     }
 
-    /** Returns only rejections. OrderPlaced is published when the new order is written. */
     private List<SpecificRecord> request(OrderRequested requested, ReceivedEvent event, LockedOrders orders) {
         return switch (validator.validate(requested)) {
             case Invalid<Terms> invalid -> List.of(OrderRequest.reject(requested, invalid.violations()));
@@ -155,7 +154,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
             return events;
         }
         Decision decision = WorkOrderReactions.resolve(command, workOrder, order(command, orders));
-        orders.record(event.id(), event.cause().by(Actor.operator(command.getActor())), decision);
+        orders.record(event.id(), event.cause().by(Actor.operator(command.getActor())), decision, event.traceparent());
         orders.resolve(command);
         // A recovery can leave an order queued behind one that has no more events to come.
         if (decision.order().attempt().waitsFor() instanceof UUID awaited) {
@@ -163,7 +162,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
                     .or(() -> store.lock(awaited).find(awaited))
                     .ifPresent(earlier -> Attempts.dequeueBehind(earlier, orders, event.cause()));
         }
-        return decision.events();
+        return List.of();
     }
 
     private static Order order(SpecificRecord event, LockedOrders orders) {

@@ -17,8 +17,6 @@ import dev.paysaga.order.store.LockedOrders;
 import dev.paysaga.order.store.OrderStore;
 import dev.paysaga.order.store.RestoredRefusals;
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.saga.outbox.Announcement;
-import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.saga.recovery.RecoveryWorkOrders;
 import dev.paysaga.saga.recovery.StateRecovery;
@@ -47,7 +45,7 @@ final class OrderRecovery implements StateRecovery {
     private final TransactionOperations transaction;
     private final OrderStore store;
     private final OrderWorkOrders workOrders;
-    private final Outbox outbox;
+    private final OrderWriter writer;
     private final RecoveryWorkOrders unrecovered;
     private final RestoredRefusals refusals;
 
@@ -55,13 +53,13 @@ final class OrderRecovery implements StateRecovery {
             TransactionOperations transaction,
             OrderStore store,
             OrderWorkOrders workOrders,
-            Outbox outbox,
+            OrderWriter writer,
             RecoveryWorkOrders unrecovered,
             RestoredRefusals refusals) {
         this.transaction = transaction;
         this.store = store;
         this.workOrders = workOrders;
-        this.outbox = outbox;
+        this.writer = writer;
         this.unrecovered = unrecovered;
         this.refusals = refusals;
     }
@@ -117,8 +115,7 @@ final class OrderRecovery implements StateRecovery {
         Decision canceled = PublishedHistory.undo(orders.find(orderId).orElseThrow());
         UUID cause = EventIds.derive(orderId, OrderService.SERVICE, "Duplicate", 0);
         orders.record(cause, RECOVERY, canceled);
-        store.save(orders);
-        outbox.append(Announcement.of(cause, canceled.events()));
+        writer.saveRecovered(orders);
         workOrders.openDuplicate(canceled.order(), twin);
     }
 
@@ -135,11 +132,10 @@ final class OrderRecovery implements StateRecovery {
                     && !store.wasRestored(rival.orderId(), RECOVERY)) {
                 UUID cause = EventIds.derive(undone.order().orderId(), OrderService.SERVICE, "Duplicate", 0);
                 orders.record(cause, RECOVERY, undone);
-                outbox.append(Announcement.of(cause, undone.events()));
                 workOrders.openRival(recovered, rival, undone.order());
             }
         }
-        store.save(orders);
+        writer.saveRecovered(orders);
     }
 
     /** Runs for every restored order of a reference, because the earlier and the queued one can be restored in either order. */
@@ -150,10 +146,9 @@ final class OrderRecovery implements StateRecovery {
             PublishedHistory.replaceAgain(earlier, attempts).ifPresent(step -> {
                 UUID cause = EventIds.derive(earlier.orderId(), OrderService.SERVICE, step.cause(), 0);
                 orders.record(cause, RECOVERY, step.decision());
-                publish(cause, step.decision().events());
             });
         }
-        store.save(orders);
+        writer.saveRecovered(orders);
     }
 
     /**
@@ -176,12 +171,13 @@ final class OrderRecovery implements StateRecovery {
             }
             Optional<Order> other = orders.find(placement.order().terms().number());
             other.ifPresent(twin -> duplicates.put(orderId, twin));
-            orders.place(other.isEmpty() ? placement : PublishedHistory.asDuplicate(placement.order()), RECOVERY, null);
+            Decision restored = other.isEmpty() ? placement : PublishedHistory.asDuplicate(placement.order());
+            // Its events were published before.
+            orders.place(new Decision(restored.order(), List.of()), RECOVERY, null);
             missing.put(
                     orderId, events.getOrDefault(orderId, List.of()).getFirst().at());
         });
-        // Their events were published before.
-        store.save(orders);
+        writer.saveRecovered(orders);
         store.setCreationTimes(missing);
         return missing.keySet();
     }
@@ -202,19 +198,16 @@ final class OrderRecovery implements StateRecovery {
                         new Cause(RECOVERY.type(), step.event().cause(), RECOVERY.actor()),
                         new Decision(step.after(), List.of()));
             }
-            publish(EventIds.derive(locked.orderId(), OrderService.SERVICE, "Recovery", 0), restored.unpublished());
+            orders.record(
+                    EventIds.derive(locked.orderId(), OrderService.SERVICE, "Recovery", 0),
+                    RECOVERY,
+                    new Decision(restored.order(), restored.unpublished()));
             restored.contradictions().forEach(event -> report(event, restored.order()));
         }
-        store.save(orders);
+        writer.saveRecovered(orders);
         return (int) orders.changes().stream()
                 .filter(change -> !placed.contains(change.before().orderId()))
                 .count();
-    }
-
-    private void publish(UUID cause, List<SpecificRecord> events) {
-        if (!events.isEmpty()) {
-            outbox.append(Announcement.of(cause, events));
-        }
     }
 
     private void report(PublishedEvent contradiction, Order order) {

@@ -183,11 +183,10 @@ public final class OrderService {
             Outcome outcome =
                     OtherPayments.removeMark(orders.find(terms.number()).orElseThrow(), orders.withReferenceOf(terms));
             if (outcome instanceof Outcome.Accepted(Decision removed)) {
-                orders.recordAndPublish(
+                orders.record(
                         EventIds.derive(removed.order().orderId(), SERVICE, "RemoveMark", 0),
                         Cause.of("RemoveMark", actor),
-                        removed,
-                        null);
+                        removed);
                 writer.save(orders);
             }
             return outcome;
@@ -244,12 +243,10 @@ public final class OrderService {
             if (orders.all().isEmpty()) {
                 return false;
             }
-            var announcements = new ArrayList<Announcement>();
             var stuck = new ArrayList<UUID>();
             for (Order order : orders.all()) {
                 UUID cause = EventIds.derive(order.orderId(), SERVICE, "Overdue", order.version());
                 Decision timedOut = Reactions.overdue(order);
-                orders.record(cause, OVERDUE, timedOut);
                 var events = new ArrayList<>(timedOut.events());
                 for (SpecificRecord event :
                         Reactions.stuck(order, orders.since(order.orderId())).events()) {
@@ -257,11 +254,10 @@ public final class OrderService {
                     workOrders.open(cause, (SagaStuck) event, order).ifPresent(events::add);
                     stuck.add(order.orderId());
                 }
-                announcements.add(Announcement.of(cause, events));
+                orders.record(cause, OVERDUE, new Decision(timedOut.order(), events));
             }
             writer.save(orders);
             deadlineStore.remove(stuck);
-            outbox.appendAll(announcements);
             return orders.all().size() == batch;
         });
     }
@@ -282,10 +278,8 @@ public final class OrderService {
                     .map(order -> {
                         Outcome outcome = decision.apply(order);
                         if (outcome instanceof Outcome.Accepted(Decision accepted)) {
-                            UUID causeId = EventIds.derive(orderId, SERVICE, request, 0);
-                            orders.record(causeId, cause, accepted);
+                            orders.record(EventIds.derive(orderId, SERVICE, request, 0), cause, accepted);
                             writer.save(orders);
-                            outbox.append(Announcement.of(causeId, accepted.events()));
                         }
                         return outcome;
                     });

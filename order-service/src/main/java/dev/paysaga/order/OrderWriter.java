@@ -9,7 +9,7 @@ import dev.paysaga.saga.outbox.Outbox;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Writes the decisions of a transaction, for events, requests and jobs alike. */
+/** Writes the decisions of a transaction: the orders to their tables, and every event to the outbox. */
 @Component
 final class OrderWriter {
 
@@ -25,22 +25,27 @@ final class OrderWriter {
         this.durations = durations;
     }
 
-    /**
-     * Writes the changed orders, the events that were recorded with them and the work orders that were resolved. The caller appends all
-     * other events to the outbox.
-     */
     void save(LockedOrders orders) {
         store.roundTrip().write(trip -> save(orders, trip));
     }
 
-    /** As {@link #save(LockedOrders)}, when this round trip is sent. */
+    /** Adds the writes to this round trip, and updates the work orders that the decisions affect. */
     void save(LockedOrders orders, RoundTrip trip) {
-        store.save(orders, trip);
-        outbox.appendAll(orders.placements(), trip);
+        write(orders, trip);
         orders.resolutions().forEach(workOrders::resolve);
         orders.noLongerStuck().forEach(workOrders::settleStuck);
         List<Change> changes = orders.changes();
         changes.forEach(change -> workOrders.reportSecondPayment(change.before(), change.after()));
         AfterCommit.run(() -> changes.forEach(durations::record));
+    }
+
+    /** For a recovery, which repeats earlier changes: they affect no work order and no metric. */
+    void saveRecovered(LockedOrders orders) {
+        store.roundTrip().write(trip -> write(orders, trip));
+    }
+
+    private void write(LockedOrders orders, RoundTrip trip) {
+        store.save(orders, trip);
+        outbox.appendAll(orders.events(), trip);
     }
 }

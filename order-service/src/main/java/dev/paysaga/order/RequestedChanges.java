@@ -63,7 +63,7 @@ final class RequestedChanges {
         return switch (request.decision().apply(order)) {
             case Outcome.Accepted(var decision) -> {
                 // The events get the ids that they would get over HTTP.
-                orders.recordAndPublish(
+                orders.record(
                         EventIds.derive(order.orderId(), OrderService.SERVICE, request.name(), 0),
                         event.cause().by(Actor.service(requireNonNullElse(event.source(), event.topic()))),
                         decision,

@@ -74,7 +74,7 @@ class OrderParticipantIT extends OrderTestBase {
 
         poll(new PaymentAuthorized(id, merchant, "EUR", 600L));
 
-        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> store.save(old)))
+        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> store.roundTrip().write(trip -> store.save(old, trip))))
                 .isInstanceOf(OptimisticLockingFailureException.class);
         assertThat(state(id)).isEqualTo(30);
     }

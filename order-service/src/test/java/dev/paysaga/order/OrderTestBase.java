@@ -137,11 +137,11 @@ public abstract class OrderTestBase {
             var answers = new ArrayList<String>();
             for (ReceivedEvent event : received) {
                 participant.react(event, orders).forEach(answer -> answers.add(describe(answer)));
-                var own = orders.placements().stream()
+                var own = orders.events().stream()
                         .filter(placed -> placed.cause().equals(event.id()))
                         .toList();
                 own.forEach(placed -> placed.events().forEach(answer -> answers.add(describe(answer))));
-                orders.placements().removeAll(own);
+                orders.events().removeAll(own);
             }
             participant.save(orders);
             return answers;

@@ -62,7 +62,7 @@ public final class LockedOrders {
     private final List<RefundTransition> refundTransitions = new ArrayList<>();
     private final List<ResolveWorkOrder> resolutions = new ArrayList<>();
     private final List<Order> placed = new ArrayList<>();
-    private final List<Announcement> placements = new ArrayList<>();
+    private final List<Announcement> events = new ArrayList<>();
     private final Map<Reference, List<UUID>> byReference = new HashMap<>();
 
     /**
@@ -126,31 +126,35 @@ public final class LockedOrders {
         add(order);
         placed.add(order);
         transitions.add(placement(order, cause));
-        placements.add(new Announcement(order.orderId(), decision.events(), traceparent));
+        events.add(new Announcement(order.orderId(), decision.events(), traceparent));
     }
 
-    /** Records a decision. Its events are published with those of new orders, in the order of these calls. */
-    public void recordAndPublish(UUID causeId, Cause cause, Decision decision, @Nullable String traceparent) {
-        record(causeId, cause, decision);
-        placements.add(new Announcement(causeId, decision.events(), traceparent));
+    /** Records a decision whose events continue the trace of this thread, or else the order's latest one. */
+    public void record(UUID causeId, Cause cause, Decision decision) {
+        record(causeId, cause, decision, null);
     }
 
-    /** Records the decision about a locked order, and the event that led to it. */
-    public void record(UUID eventId, Cause cause, Decision decision) {
+    /**
+     * Records a decision about a locked order. Its events go to the outbox in the order of these calls.
+     *
+     * @param causeId identifies the entry in the order's history, and the events' ids derive from it
+     */
+    public void record(UUID causeId, Cause cause, Decision decision, @Nullable String traceparent) {
+        events.add(new Announcement(causeId, decision.events(), traceparent));
         Order next = decision.order();
         Order last = now.get(next.orderId());
         if (last == null || next.equals(last)) {
             return;
         }
         now.put(next.orderId(), next);
-        transitions.add(transition(eventId, cause, last.status(), next));
+        transitions.add(transition(causeId, cause, last.status(), next));
         for (Refund refund : next.refunds()) {
             Optional<Refund> was = last.refund(refund.refundNo());
             if (!was.equals(Optional.of(refund))) {
                 refundTransitions.add(new RefundTransition(
                         next.orderId(),
                         refund.refundNo(),
-                        eventId,
+                        causeId,
                         was.map(Refund::status).orElse(RefundStatus.UNSEEN),
                         refund.status(),
                         refund.version(),
@@ -217,9 +221,9 @@ public final class LockedOrders {
         return resolutions;
     }
 
-    /** The events of the new orders, and of {@link #recordAndPublish}. */
-    public List<Announcement> placements() {
-        return placements;
+    /** The events of all recorded decisions. */
+    public List<Announcement> events() {
+        return events;
     }
 
     /** The first entry of a new order's history. */

@@ -285,16 +285,9 @@ public final class OrderStore {
     }
 
     /**
-     * Writes what the transaction has changed.
-     *
-     * @throws org.springframework.dao.OptimisticLockingFailureException if a concurrent transaction was faster; the caller can
-     *     try again
+     * Adds the transaction's changes to this round trip. It throws an {@link org.springframework.dao.OptimisticLockingFailureException}
+     * if a concurrent transaction was faster; the caller can try again.
      */
-    public void save(LockedOrders orders) {
-        roundTrip().write(trip -> save(orders, trip));
-    }
-
-    /** As {@link #save(LockedOrders)}, when this round trip is sent. */
     public void save(LockedOrders orders, RoundTrip trip) {
         List<Order> placed = orders.placed();
         INSERT.updateAll(placed, "orders were placed by a concurrent transaction", trip, waits(placed));
