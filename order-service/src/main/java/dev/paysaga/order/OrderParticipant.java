@@ -40,21 +40,21 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
 
     private final OrderStore store;
     private final OrderWriter writer;
-    private final OrderRecovery recovery;
+    private final OrderPlacer placer;
     private final OrderValidator validator;
     private final RequestedChanges changes;
 
     OrderParticipant(
             OrderStore store,
             OrderWriter writer,
-            OrderRecovery recovery,
+            OrderPlacer placer,
             OrderValidator validator,
             RequestedChanges changes,
             EventCatalog catalog) {
         super(Reactions.HANDLERS, catalog, store::roundTrip);
         this.store = store;
         this.writer = writer;
-        this.recovery = recovery;
+        this.placer = placer;
         this.validator = validator;
         this.changes = changes;
     }
@@ -115,7 +115,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
                 Decision decision = Reactions.on(event.body(), now);
                 orders.record(event.id(), event.cause(), decision, event.traceparent());
                 // Also if nothing has changed: a recovery restores the outcome of one order, but does not act on it.
-                Attempts.dequeueBehind(decision.order(), orders, event.cause());
+                OrderPlacer.dequeueBehind(decision.order(), orders, event.cause());
                 yield List.of();
             }
         };
@@ -129,16 +129,11 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
     private List<SpecificRecord> request(OrderRequested requested, ReceivedEvent event, LockedOrders orders) {
         return switch (validator.validate(requested)) {
             case Invalid<Terms> invalid -> List.of(OrderRequest.reject(requested, invalid.violations()));
-            case Valid<Terms>(Terms terms) -> {
-                var taken = orders.find(terms.number());
-                if (taken.isPresent()) {
-                    yield recovery.placeAgain(terms, taken.get()) instanceof Outcome.Refused refused
-                            ? List.of(Reactions.reject(requested, refused))
-                            : List.of();
-                }
-                Attempts.place(terms, orders, event.cause(), event.traceparent());
-                yield List.of();
-            }
+            case Valid<Terms>(Terms terms) ->
+                placer.place(new OrderPlacer.Request(terms, event.cause(), event.traceparent()), orders)
+                                instanceof Outcome.Refused refused
+                        ? List.of(Reactions.reject(requested, refused))
+                        : List.of();
         };
     }
 
@@ -160,7 +155,7 @@ final class OrderParticipant extends HandlerParticipant<LockedOrders> {
         if (decision.order().attempt().waitsFor() instanceof UUID awaited) {
             orders.find(awaited)
                     .or(() -> store.lock(awaited).find(awaited))
-                    .ifPresent(earlier -> Attempts.dequeueBehind(earlier, orders, event.cause()));
+                    .ifPresent(earlier -> OrderPlacer.dequeueBehind(earlier, orders, event.cause()));
         }
         return List.of();
     }

@@ -1,7 +1,5 @@
 package dev.paysaga.order;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.RefundRequested;
@@ -81,7 +79,7 @@ final class OrderRecovery implements StateRecovery {
                     .toList());
             var duplicates = new HashMap<UUID, Order>();
             Set<UUID> placed = place(byOrder, duplicates);
-            LockedOrders followed = store.lock(byOrder.keySet(), List.of(), List.of());
+            LockedOrders followed = store.lock(byOrder.keySet(), List.of());
             int changed = follow(followed, byOrder, placed);
             duplicates.forEach(this::undo);
             for (Order order : followed.all()) {
@@ -124,7 +122,7 @@ final class OrderRecovery implements StateRecovery {
      * been placed without knowledge of these events.
      */
     private void undoRivals(UUID orderId, Terms terms, List<SpecificRecord> published) {
-        LockedOrders orders = store.lock(terms.number(), requireNonNull(terms.scopedReference()));
+        LockedOrders orders = store.lockWithReference(terms);
         for (Order rival : orders.withReferenceOf(terms)) {
             Order recovered = orders.find(orderId).orElseThrow();
             if (rival.orderId().compareTo(orderId) > 0
@@ -140,7 +138,7 @@ final class OrderRecovery implements StateRecovery {
 
     /** Runs for every restored order of a reference, because the earlier and the queued one can be restored in either order. */
     private void replaceAgain(Terms terms) {
-        LockedOrders orders = store.lock(terms.number(), requireNonNull(terms.scopedReference()));
+        LockedOrders orders = store.lockWithReference(terms);
         List<Order> attempts = orders.withReferenceOf(terms);
         for (Order earlier : attempts) {
             PublishedHistory.replaceAgain(earlier, attempts).ifPresent(step -> {
@@ -163,7 +161,7 @@ final class OrderRecovery implements StateRecovery {
         List<OrderNumber> numbers = placements.values().stream()
                 .map(placement -> placement.order().terms().number())
                 .toList();
-        LockedOrders orders = store.lock(placements.keySet(), numbers, List.of());
+        LockedOrders orders = store.lock(placements.keySet(), numbers);
         var missing = new HashMap<UUID, Instant>();
         placements.forEach((orderId, placement) -> {
             if (orders.find(orderId).isPresent()) {

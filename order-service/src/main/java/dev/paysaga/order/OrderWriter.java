@@ -7,6 +7,7 @@ import dev.paysaga.saga.AfterCommit;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.outbox.Outbox;
 import java.util.List;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Writes the decisions of a transaction: the orders to their tables, and every event to the outbox. */
@@ -25,13 +26,17 @@ final class OrderWriter {
         this.durations = durations;
     }
 
-    void save(LockedOrders orders) {
+    /** Lets the function record its decisions about these orders, saves them, and returns its result. */
+    <T> T decide(LockedOrders orders, Function<LockedOrders, T> decisions) {
+        T result = decisions.apply(orders);
         store.roundTrip().write(trip -> save(orders, trip));
+        return result;
     }
 
     /** Adds the writes to this round trip, and updates the work orders that the decisions affect. */
     void save(LockedOrders orders, RoundTrip trip) {
-        write(orders, trip);
+        store.save(orders, trip);
+        outbox.appendAll(orders.events(), trip);
         orders.resolutions().forEach(workOrders::resolve);
         orders.noLongerStuck().forEach(workOrders::settleStuck);
         List<Change> changes = orders.changes();
@@ -41,11 +46,9 @@ final class OrderWriter {
 
     /** For a recovery, which repeats earlier changes: they affect no work order and no metric. */
     void saveRecovered(LockedOrders orders) {
-        store.roundTrip().write(trip -> write(orders, trip));
-    }
-
-    private void write(LockedOrders orders, RoundTrip trip) {
-        store.save(orders, trip);
-        outbox.appendAll(orders.events(), trip);
+        store.roundTrip().write(trip -> {
+            store.save(orders, trip);
+            outbox.appendAll(orders.events(), trip);
+        });
     }
 }

@@ -74,7 +74,8 @@ class OrderParticipantIT extends OrderTestBase {
 
         poll(new PaymentAuthorized(id, merchant, "EUR", 600L));
 
-        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> store.roundTrip().write(trip -> store.save(old, trip))))
+        assertThatThrownBy(() -> transaction.executeWithoutResult(
+                        status -> store.roundTrip().write(trip -> store.save(old, trip))))
                 .isInstanceOf(OptimisticLockingFailureException.class);
         assertThat(state(id)).isEqualTo(30);
     }

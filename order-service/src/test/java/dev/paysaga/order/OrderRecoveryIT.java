@@ -153,7 +153,8 @@ class OrderRecoveryIT {
                 600,
                 List.of(new OrderLine("tea", 2L, 300L)),
                 "https://shop.example/" + number);
-        return switch (service.getBean(OrderService.class).place(terms, MERCHANT)) {
+        OrderPlacer placer = service.getBean(OrderPlacer.class);
+        return switch (placer.placeAlone(placer.request(terms, MERCHANT))) {
             case Outcome.Accepted(var decision) -> decision.order().orderId();
             case Outcome.Repeated(var order) -> order.orderId();
             case Outcome.Refused refused -> throw new AssertionError(refused.detail());

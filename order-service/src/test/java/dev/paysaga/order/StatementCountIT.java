@@ -9,6 +9,7 @@ import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.domain.request.Validation.Valid;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.testkit.SentStatements;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class StatementCountIT extends OrderTestBase {
 
     @Autowired
-    private OrderService orders;
+    private OrderPlacer placer;
 
     @Autowired
     private OrderValidator validator;
@@ -30,8 +31,8 @@ class StatementCountIT extends OrderTestBase {
             assertThat(SentStatements.count(
                             transaction,
                             () -> store.roundTrip()
-                                    .write(trip ->
-                                            orders.placeAll(List.of(orders.draft(terms, Actor.job("test"))), trip))))
+                                    .write(trip -> placer.write(
+                                            List.of(placer.request(terms, Actor.job("test"))), Instant.EPOCH, trip))))
                     .isEqualTo(3);
         }
         UUID id = idOf("T-1");

@@ -1,5 +1,6 @@
 package dev.paysaga.order.api;
 
+import dev.paysaga.order.OrderPlacer;
 import dev.paysaga.order.OrderService;
 import dev.paysaga.order.OrderValidator;
 import dev.paysaga.order.domain.CaptureTerms;
@@ -16,16 +17,12 @@ import dev.paysaga.saga.openapi.ApiOperation;
 import dev.paysaga.saga.ops.ApprovalRequired;
 import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.InvalidRequest;
-import dev.paysaga.saga.web.Problem;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.OptimisticLockingFailureException;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -47,12 +44,19 @@ class OrderApi {
 
     private static final int LONGEST_PAGE = 100;
 
+    private final OrderPlacer placer;
     private final OrderService service;
     private final OrderQueries queries;
     private final OrderValidator validator;
     private final OrderAccess access;
 
-    OrderApi(OrderService service, OrderQueries queries, OrderValidator validator, OrderAccess access) {
+    OrderApi(
+            OrderPlacer placer,
+            OrderService service,
+            OrderQueries queries,
+            OrderValidator validator,
+            OrderAccess access) {
+        this.placer = placer;
         this.service = service;
         this.queries = queries;
         this.validator = validator;
@@ -85,7 +89,8 @@ class OrderApi {
                     + " A card order gets 202 as soon as it has a nextAction, or is PROCESSING")
     ResponseEntity<OrderView> place(@RequestBody OrderRequest request, Caller caller) {
         Terms terms = OrderProblems.requireValid(validator.validate(request, access.placingMerchant(caller)));
-        return placed(place(terms, caller), terms.merchantId());
+        OrderPlacer.Request order = placer.request(terms, caller.actor());
+        return placer.submit(order, OrderApi::accepted, () -> placed(placer.placeAlone(order), terms.merchantId()));
     }
 
     private ResponseEntity<OrderView> placed(Outcome outcome, String merchant) {
@@ -95,18 +100,6 @@ class OrderApi {
             case Outcome.Repeated(var order) -> accepted(existing(order.orderId(), merchant));
             case Outcome.Refused refused -> throw OrderProblems.refused(refused);
         };
-    }
-
-    private Outcome place(Terms terms, Caller caller) {
-        try {
-            return service.place(terms, caller.actor());
-        } catch (OptimisticLockingFailureException sameNumber) {
-            throw Problem.of(
-                            HttpStatus.SERVICE_UNAVAILABLE,
-                            "unavailable",
-                            "Another request with this outTradeNo was in progress. Retry with the same Idempotency-Key.")
-                    .withHeader(HttpHeaders.RETRY_AFTER, "1");
-        }
     }
 
     @PostMapping("/{orderId}/cancel")

@@ -125,7 +125,7 @@ public final class LockedOrders {
         Order order = decision.order();
         add(order);
         placed.add(order);
-        transitions.add(placement(order, cause));
+        transitions.add(transition(order.orderId(), cause, OrderStatus.UNSEEN, order));
         events.add(new Announcement(order.orderId(), decision.events(), traceparent));
     }
 
@@ -224,11 +224,6 @@ public final class LockedOrders {
     /** The events of all recorded decisions. */
     public List<Announcement> events() {
         return events;
-    }
-
-    /** The first entry of a new order's history. */
-    static Transition placement(Order order, Cause cause) {
-        return transition(order.orderId(), cause, OrderStatus.UNSEEN, order);
     }
 
     private static Transition transition(UUID eventId, Cause cause, OrderStatus from, Order after) {

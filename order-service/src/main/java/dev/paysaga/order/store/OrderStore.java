@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
@@ -41,14 +44,6 @@ public final class OrderStore {
     private static final String OPEN_OF_REFERENCES = """
             select order_id from unnest(?::text[], ?::text[]) as r (merchant_id, reference)
             join order_references using (merchant_id, reference) where open""";
-
-    private static final String BY_ID_OR_NUMBER = """
-            where order_id = any(?::uuid[] || array(
-                select o.order_id
-                from unnest(?::text[], ?::text[]) as n (merchant_id, out_trade_no)
-                join orders o using (merchant_id, out_trade_no)))
-            order by order_id for update
-            """;
 
     /** Includes the orders of each reference that can matter for a new one. */
     private static final String BY_ID_NUMBER_OR_REFERENCE = """
@@ -80,7 +75,7 @@ public final class OrderStore {
     private static final String HOUR_AFTER_RESTORE =
             "(select max(restored_at) + interval '1 hour' from backup_restores where restored_at > o.created_at)";
 
-    /** Also takes {@link #waits}. */
+    /** Also takes each order's {@link #waitMillis}. */
     private static final BatchStatement<Order> INSERT = new BatchStatement<Order>("""
             insert into orders ({columns}, deadline_at)
             select {columns}, now() + wait * interval '1 millisecond'
@@ -175,18 +170,13 @@ public final class OrderStore {
         return new RoundTrip(jdbc);
     }
 
-    /**
-     * Locks the orders with these ids or numbers, and those of these work orders that are this service's and open. Numbers are
-     * read without a lock, because an order's number never changes.
-     */
-    public LockedOrders lock(
-            Collection<UUID> orderIds, Collection<OrderNumber> numbers, Collection<UUID> workOrderIds) {
-        return roundTrip().read(trip -> lock(orderIds, numbers, List.of(), workOrderIds, trip));
+    public LockedOrders lock(Collection<UUID> orderIds, Collection<OrderNumber> numbers) {
+        return roundTrip().read(trip -> lock(orderIds, numbers, List.of(), List.of(), trip));
     }
 
     /**
-     * As {@link #lock(Collection, Collection, Collection)}, when this round trip is sent. It also locks the orders that are queued behind
-     * those.
+     * Locks the orders with these ids or numbers, the orders that are queued behind them, and those of these work orders that are this
+     * service's and open. Numbers are read without a lock, because an order's number never changes.
      *
      * @param references of orders that may be placed: no other transaction can add one, and their earlier orders are locked
      * @return what is locked, to be called afterwards
@@ -198,37 +188,26 @@ public final class OrderStore {
             Collection<UUID> workOrderIds,
             RoundTrip trip) {
         Object ids = orderIds.toArray(UUID[]::new);
-        Object merchants = column(numbers, String[]::new, OrderNumber::merchantId);
-        Object names = column(numbers, String[]::new, OrderNumber::outTradeNo);
-        Pending<List<OrderRow>> rows;
         if (!references.isEmpty()) {
             ReferenceLocks.lock(references, trip);
-            rows = trip.list(
-                    OrderRow::read,
-                    OrderReader.lock(BY_ID_NUMBER_OR_REFERENCE),
-                    ids,
-                    merchants,
-                    names,
-                    merchants(references),
-                    names(references));
-        } else if (!numbers.isEmpty()) {
-            rows = trip.list(OrderRow::read, OrderReader.lock(BY_ID_OR_NUMBER), ids, merchants, names);
-        } else {
-            rows = trip.list(OrderRow::read, OrderReader.lock(BY_ID), ids);
         }
+        Pending<List<OrderRow>> rows = numbers.isEmpty() && references.isEmpty()
+                ? trip.list(OrderRow::read, OrderReader.lock(BY_ID), ids)
+                : trip.list(
+                        OrderRow::read,
+                        OrderReader.lock(BY_ID_NUMBER_OR_REFERENCE),
+                        ids,
+                        column(numbers, String[]::new, OrderNumber::merchantId),
+                        column(numbers, String[]::new, OrderNumber::outTradeNo),
+                        merchants(references),
+                        names(references));
         return () -> reader.withRefunds(withQueued(rows.get(), references), workOrders.lockOpen(workOrderIds));
     }
 
-    /** Locks the orders with this number or reference, for a new order with both. */
-    public LockedOrders lock(OrderNumber number, Reference reference) {
-        return roundTrip().read(trip -> lock(List.of(), List.of(number), List.of(reference), List.of(), trip));
-    }
-
-    /** Locks a stored order, and those with its reference. */
+    /** Locks the order with the number of these terms, and the orders with their reference. */
     public LockedOrders lockWithReference(Terms terms) {
-        return terms.scopedReference() instanceof Reference reference
-                ? lock(terms.number(), reference)
-                : lock(List.of(), List.of(terms.number()), List.of());
+        List<Reference> references = Stream.ofNullable(terms.scopedReference()).toList();
+        return roundTrip().read(trip -> lock(List.of(), List.of(terms.number()), references, List.of(), trip));
     }
 
     /** @param complete references whose orders are all among the rows */
@@ -255,25 +234,34 @@ public final class OrderStore {
 
     /** Locks this order. */
     public LockedOrders lock(UUID orderId) {
-        return lock(List.of(orderId), List.of(), List.of());
+        return lock(List.of(orderId), List.of());
     }
 
     /**
-     * Stores a new order, unless its number is taken. Of two concurrent transactions with one number, the second waits for the first.
-     *
-     * @return whether it was stored
+     * Tells which of these requests have a new number and, if they have one, a new reference that could be locked without waiting.
+     * Ask once for each: of several with one number or reference, only the first is new.
      */
-    public boolean insert(Order order, Cause cause) {
-        List<Order> one = List.of(order);
-        boolean stored = jdbc.update(INSERT.sql(), INSERT.parameters(one, waits(one))) == 1;
-        if (stored) {
-            log.append(List.of(LockedOrders.placement(order, cause)));
-        }
-        return stored;
+    public <T> Pending<Predicate<T>> lockNew(List<T> requests, Function<T, Terms> termsOf, RoundTrip trip) {
+        List<Terms> all = requests.stream().map(termsOf).toList();
+        var references = ReferenceLocks.lockUnused(
+                all.stream()
+                        .map(Terms::scopedReference)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                trip);
+        var numbers = used(all.stream().map(Terms::number).toList(), trip);
+        return () -> {
+            var unusedReferences = new HashSet<>(references.get());
+            var usedNumbers = new HashSet<>(numbers.get());
+            return request -> {
+                Terms terms = termsOf.apply(request);
+                return usedNumbers.add(terms.number())
+                        && (terms.reference() == null || unusedReferences.remove(terms.scopedReference()));
+            };
+        };
     }
 
-    /** Those of these numbers that have an order. */
-    public Pending<List<OrderNumber>> used(List<OrderNumber> numbers, RoundTrip trip) {
+    private static Pending<List<OrderNumber>> used(List<OrderNumber> numbers, RoundTrip trip) {
         return trip.list(
                 (row, number) -> new OrderNumber(row.getString(1), row.getString(2)),
                 """
@@ -290,7 +278,8 @@ public final class OrderStore {
      */
     public void save(LockedOrders orders, RoundTrip trip) {
         List<Order> placed = orders.placed();
-        INSERT.updateAll(placed, "orders were placed by a concurrent transaction", trip, waits(placed));
+        Object waits = column(placed, Long[]::new, this::waitMillis);
+        INSERT.updateAll(placed, "orders were placed by a concurrent transaction", trip, waits);
         update.updateAll(orders.changes(), "orders were changed by a concurrent transaction", trip);
         refunds.save(orders.changedRefunds(), trip);
         log.append(orders.transitions(), trip);
@@ -333,10 +322,6 @@ public final class OrderStore {
                 orderId,
                 OrderStatus.UNSEEN.code(),
                 recovery.type()));
-    }
-
-    private Object waits(List<Order> orders) {
-        return column(orders, Long[]::new, this::waitMillis);
     }
 
     /** Milliseconds until the order is overdue; null if it waits for no other service. */

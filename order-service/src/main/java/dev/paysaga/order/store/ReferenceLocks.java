@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Lets one transaction at a time add orders to a reference. The locks are advisory, because its first order has no row to lock. */
-public final class ReferenceLocks {
+final class ReferenceLocks {
 
     /** Replicas of all releases must agree on it. */
     private static final String KEY = "hashtextextended('reference/' || merchant_id || '/' || reference, 0)";
@@ -38,7 +38,7 @@ public final class ReferenceLocks {
     }
 
     /** Returns those of these references that have no order, and that could be locked without waiting. */
-    public static Pending<Set<Reference>> lockUnused(Collection<Reference> references, RoundTrip trip) {
+    static Pending<Set<Reference>> lockUnused(Collection<Reference> references, RoundTrip trip) {
         if (references.isEmpty()) {
             return Set::of;
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.events.OrderLine;
-import dev.paysaga.order.OrderService;
+import dev.paysaga.order.OrderPlacer;
 import dev.paysaga.order.api.FeedApi.FeedPage;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Terms;
@@ -42,7 +42,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class OrderFeedIT {
 
     @Autowired
-    private OrderService service;
+    private OrderPlacer placer;
 
     @Autowired
     private FeedApi api;
@@ -167,7 +167,7 @@ class OrderFeedIT {
 
     private UUID place(String number) {
         var terms = new Terms(merchant, number, "wallet", "EUR", 300, List.of(new OrderLine("tea", 1L, 300L)), null);
-        return ((Outcome.Accepted) service.place(terms, Actor.merchant("test")))
+        return ((Outcome.Accepted) placer.placeAlone(placer.request(terms, Actor.merchant("test"))))
                 .decision()
                 .order()
                 .orderId();

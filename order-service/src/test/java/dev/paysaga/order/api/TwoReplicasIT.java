@@ -339,10 +339,12 @@ final class TwoReplicasIT {
                 .single();
     }
 
+    /** Requests that write, or that lock the order with their number. Jobs can wait, too. */
     private long waitingForLocks() {
         return jdbc.sql("""
                         select count(*) from pg_stat_activity
-                        where datname = current_database() and wait_event_type = 'Lock' and query ~ '^(insert|with)'""").query(Long.class).single();
+                        where datname = current_database() and wait_event_type = 'Lock'
+                          and query ~ '^(insert|with)|join orders o using .merchant_id, out_trade_no'""").query(Long.class).single();
     }
 
     private long orders() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.events.OrderLine;
-import dev.paysaga.order.OrderService;
+import dev.paysaga.order.OrderPlacer;
 import dev.paysaga.order.domain.Outcome;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.saga.inbox.Delivery;
@@ -38,7 +38,7 @@ class BrokerOutageIT {
     private static final KafkaBroker BROKER = KafkaBroker.start();
 
     @Autowired
-    private OrderService service;
+    private OrderPlacer placer;
 
     @Autowired
     private Delivery delivery;
@@ -77,9 +77,9 @@ class BrokerOutageIT {
     }
 
     private UUID place() {
-        Outcome outcome = service.place(
+        Outcome outcome = placer.placeAlone(placer.request(
                 new Terms("m", "T-1", "wallet", "EUR", 300, List.of(new OrderLine("tea", 1L, 300L)), null),
-                Actor.merchant("test"));
+                Actor.merchant("test")));
         return ((Outcome.Accepted) outcome).decision().order().orderId();
     }
 

@@ -146,10 +146,11 @@ public class IdempotencyAutoConfiguration {
             ObjectProvider<KeyOwner> owner,
             KeyStore keys,
             SagaDatabase database,
-            ObjectProvider<GroupedPost<?>> grouped,
+            ObjectProvider<SharedCommit<?, ?>> grouped,
             PlatformTransactionManager transactions,
             Execution execution,
             ObjectProvider<ProblemWriter> problems,
+            ObjectProvider<JsonMapper> json,
             ObjectProvider<MeterRegistry> registry) {
         boolean standalone = IntegrationProperties.isStandalone(environment);
         // The default would silently protect nothing in most applications.
@@ -166,13 +167,13 @@ public class IdempotencyAutoConfiguration {
                     throw new IllegalStateException("saga.standalone=false needs the web layer of saga-starter");
                 });
         MeterRegistry meters = registry.getIfAvailable(SimpleMeterRegistry::new);
+        var transaction = new TransactionTemplate(transactions);
         // Only the starter's reader authorizes a request without its controller.
-        List<PostGroups<?>> groups = standalone
-                ? List.of()
-                : grouped.stream()
-                        .<PostGroups<?>>map(route -> new PostGroups<>(
-                                route, keys, database.jdbc(), new TransactionTemplate(transactions), meters))
-                        .toList();
+        List<PostGroups<?, ?>> groups = grouped.stream()
+                .filter(route -> !standalone)
+                .<PostGroups<?, ?>>map(
+                        route -> new PostGroups<>(route, keys, database.jdbc(), transaction, json.getObject(), meters))
+                .toList();
         return new IdempotentPost(
                 requests.within(properties.paths()),
                 reader,

@@ -4,6 +4,7 @@ import dev.paysaga.saga.idempotency.Claim.Finished;
 import dev.paysaga.saga.idempotency.Claim.Granted;
 import dev.paysaga.saga.idempotency.Claim.InProgress;
 import dev.paysaga.saga.idempotency.Claim.OtherRequest;
+import dev.paysaga.saga.idempotency.RequestReader.Keyed;
 import dev.paysaga.saga.web.FilterOrder;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
@@ -29,7 +30,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  *
  * <p>The key is claimed in a commit of its own, and the request then runs in an {@link Execution}.
  *
- * <p>A request to a {@link GroupedPost} takes this path only if it cannot be committed in a group.
+ * <p>A request to a {@link SharedCommit} reaches its controller as an {@link UnclaimedRequest}, and claims its key only if no group commits it.
  */
 final class IdempotentPost extends OncePerRequestFilter implements Ordered {
 
@@ -40,7 +41,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
     private final Predicate<HttpServletRequest> covered;
     private final RequestReader reader;
     private final boolean standalone;
-    private final List<PostGroups<?>> groups;
+    private final List<PostGroups<?, ?>> groups;
     private final Execution execution;
     private final ProblemWriter problems;
     private final KeyMetrics metrics;
@@ -50,7 +51,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             Predicate<HttpServletRequest> covered,
             RequestReader reader,
             boolean standalone,
-            List<PostGroups<?>> groups,
+            List<PostGroups<?, ?>> groups,
             Execution execution,
             ProblemWriter problems,
             KeyMetrics metrics) {
@@ -78,9 +79,10 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        RequestReader.Keyed keyed;
+        Keyed keyed;
         try {
             keyed = reader.read(request);
         } catch (Problem refusal) {
@@ -94,34 +96,47 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
             chain.doFilter(request, response);
             return;
         }
-        for (PostGroups<?> route : groups) {
-            Optional<StoredResponse> committed = route.commit(request, keyed);
-            if (committed.isPresent()) {
-                metrics.countGrouped();
-                send(committed.get(), response);
-                return;
-            }
+        var synchronous = new SynchronousRequest(request, keyed.body(), standalone);
+        var buffered = new BufferedResponse(response, standalone);
+        PostGroups<?, ?> group =
+                groups.stream().filter(each -> each.covers(request)).findFirst().orElse(null);
+        if (group == null) {
+            claim(keyed, synchronous, buffered, chain);
+        } else if (!(group.route() instanceof GroupedPost)) {
+            new UnclaimedRequest<>(this, problems, group, keyed, synchronous, buffered).passTo(chain);
+        } else if (!sendCommitted(group.commitWithoutController(keyed), response)) {
+            claim(keyed, synchronous, buffered, chain);
         }
+    }
+
+    boolean sendCommitted(Optional<StoredResponse> committed, HttpServletResponse response) throws IOException {
+        if (committed.isPresent()) {
+            metrics.countGrouped();
+            send(committed.get(), response);
+        }
+        return committed.isPresent();
+    }
+
+    /** Runs the chain if the key is free. Otherwise it ignores the buffer, and responds with what the key was found to be. */
+    void claim(Keyed keyed, SynchronousRequest request, BufferedResponse buffered, FilterChain chain)
+            throws ServletException, IOException {
+        var response = (HttpServletResponse) buffered.getResponse();
         Claim claim = execution.keys().claim(keyed.key(), keyed.fingerprint());
         metrics.count(claim);
         switch (claim) {
-            case Granted granted ->
-                handle(
-                        new SynchronousRequest(request, keyed.body(), standalone),
-                        response,
-                        chain,
-                        keyed.key(),
-                        granted.token());
-            case Finished finished -> replay(finished.response(), response);
+            case Granted granted -> handle(request, buffered, chain, keyed.key(), granted.token());
+            case Finished finished -> {
+                response.setHeader(REPLAYED, "true");
+                send(finished.response(), response);
+            }
             case InProgress other -> problems.write(inProgress(), response);
             case OtherRequest other -> problems.write(reused(), response);
         }
     }
 
     private void handle(
-            SynchronousRequest request, HttpServletResponse response, FilterChain chain, IdempotencyKey key, UUID token)
+            SynchronousRequest request, BufferedResponse buffered, FilterChain chain, IdempotencyKey key, UUID token)
             throws ServletException, IOException {
-        BufferedResponse buffered = new BufferedResponse(response, standalone);
         Execution.Outcome outcome;
         try {
             outcome = execution.run(request, buffered, chain, key, token);
@@ -140,7 +155,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
                         "{} {} took longer than its lease and was rolled back: the same request, sent again, has taken over",
                         request.getMethod(),
                         request.getRequestURI());
-                problems.write(inProgress(), response);
+                problems.write(inProgress(), (HttpServletResponse) buffered.getResponse());
             }
         }
     }
@@ -156,12 +171,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
         }
     }
 
-    private static void replay(StoredResponse stored, HttpServletResponse response) throws IOException {
-        response.setHeader(REPLAYED, "true");
-        send(stored, response);
-    }
-
-    private static void send(StoredResponse stored, HttpServletResponse response) throws IOException {
+    static void send(StoredResponse stored, HttpServletResponse response) throws IOException {
         String error = stored.headers().get(StoredResponse.ERROR_PAGE);
         if (error != null) {
             response.sendError(stored.status(), error.isEmpty() ? null : error);

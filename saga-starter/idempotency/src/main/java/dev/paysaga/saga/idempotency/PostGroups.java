@@ -12,19 +12,22 @@ import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.support.TransactionOperations;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Commits the keys, responses and effects of concurrent requests to a {@link GroupedPost} together. See ADR 0011. */
-final class PostGroups<C> {
+/** Commits the keys, responses and effects of concurrent requests to a {@link SharedCommit} together. See ADR 0011. */
+final class PostGroups<C, R> {
 
     /** Each member takes an entry of PostgreSQL's shared lock table, and its route may take another. */
     private static final int MAX_GROUP = 200;
@@ -35,21 +38,24 @@ final class PostGroups<C> {
     /** A group that would wait for another transaction is given up, so that only the request concerned waits. */
     private static final String BEGIN = "select now(), set_config('lock_timeout', '500ms', true)";
 
-    private final GroupedPost<C> route;
+    private final SharedCommit<C, R> route;
     private final KeyStore keys;
     private final JdbcOperations jdbc;
-    private final GroupCommit<Member<C>, StoredResponse> commits;
+    private final JsonMapper json;
+    private final GroupCommit<Member<C, R>, StoredResponse> commits;
     private final DistributionSummary sizes;
 
     PostGroups(
-            GroupedPost<C> route,
+            SharedCommit<C, R> route,
             KeyStore keys,
             JdbcOperations jdbc,
             TransactionOperations transaction,
+            JsonMapper json,
             MeterRegistry meters) {
         this.route = route;
         this.keys = keys;
         this.jdbc = jdbc;
+        this.json = json;
         this.commits = new GroupCommit<>("POST " + route.path(), transaction, MAX_GROUP, MAX_QUEUED, this::write);
         this.sizes = DistributionSummary.builder("paysaga.idempotency.group.size")
                 .description("Requests that were committed in one transaction")
@@ -61,20 +67,41 @@ final class PostGroups<C> {
                 .register(meters);
     }
 
-    private record Member<C>(Keyed keyed, C request) {}
+    private record Member<C, R>(Keyed keyed, C request, Function<R, StoredResponse> respond) {}
 
-    /** The committed response; empty if nothing was written, and the request must claim its key. */
-    Optional<StoredResponse> commit(HttpServletRequest request, Keyed keyed) {
-        return read(request, keyed.body()).flatMap(valid -> commits.submit(new Member<>(keyed, valid)));
+    SharedCommit<C, R> route() {
+        return route;
     }
 
-    private Optional<C> read(HttpServletRequest request, byte[] body) {
+    /** The committed response; empty if nothing was written, and the request must claim its key. */
+    Optional<StoredResponse> commit(Keyed keyed, C request, Function<R, StoredResponse> respond) {
+        return commits.submit(new Member<>(keyed, request, respond));
+    }
+
+    /** As {@link #commit}, for the route of a {@link GroupedPost}. */
+    @SuppressWarnings({"deprecation", "unchecked"})
+    Optional<StoredResponse> commitWithoutController(Keyed keyed) {
+        Optional<C> request;
         try {
-            return Addresses.pathWithin(request).value().equals(route.path()) && exchangesJson(request)
-                    ? route.read(body)
-                    : Optional.empty();
+            request = ((GroupedPost<C>) route).read(keyed.body());
         } catch (RuntimeException invalid) { // the controller names the cause
             return Optional.empty();
+        }
+        return request.flatMap(valid -> commit(keyed, valid, response -> stored((ResponseEntity<?>) response)));
+    }
+
+    StoredResponse stored(ResponseEntity<?> response) {
+        var headers = new HashMap<>(response.getHeaders().toSingleValueMap());
+        headers.put(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
+        byte[] body = response.getBody() instanceof byte[] bytes ? bytes : json.writeValueAsBytes(response.getBody());
+        return new StoredResponse(response.getStatusCode().value(), headers, body);
+    }
+
+    boolean covers(HttpServletRequest request) {
+        try {
+            return Addresses.pathWithin(request).value().equals(route.path()) && exchangesJson(request);
+        } catch (IllegalArgumentException malformed) {
+            return false;
         }
     }
 
@@ -92,7 +119,7 @@ final class PostGroups<C> {
                 && (type.getCharset() == null || StandardCharsets.UTF_8.equals(type.getCharset()));
     }
 
-    private List<Optional<StoredResponse>> write(List<Member<C>> group) {
+    private List<Optional<StoredResponse>> write(List<Member<C, R>> group) {
         var trip = new RoundTrip(jdbc);
         Pending<List<Instant>> now =
                 trip.list((row, number) -> row.getTimestamp(1).toInstant(), BEGIN);
@@ -104,37 +131,23 @@ final class PostGroups<C> {
 
         var unused = new HashSet<>(locked.get());
         Predicate<C> admits = admission.get();
-        var admitted = new ArrayList<Member<C>>();
-        var responses = new ArrayList<Optional<StoredResponse>>();
-        for (Member<C> member : group) {
-            if (unused.remove(member.keyed.key()) && admits.test(member.request)) {
-                admitted.add(member);
-                responses.add(Optional.of(
-                        stored(route.respond(member.request, now.get().getFirst()))));
-            } else {
-                responses.add(Optional.empty());
-            }
-        }
+        List<Member<C, R>> admitted = group.stream()
+                .filter(member -> unused.remove(member.keyed.key()) && admits.test(member.request))
+                .toList();
+        var responses = new IdentityHashMap<Member<C, R>, StoredResponse>();
         if (!admitted.isEmpty()) {
+            List<C> requests = admitted.stream().map(Member::request).toList();
+            var results = route.write(requests, now.get().getFirst(), trip).iterator();
+            admitted.forEach(member -> responses.put(member, member.respond.apply(results.next())));
             keys.insertCompleted(
                     admitted.stream().map(Member::keyed).toList(),
-                    responses.stream().flatMap(Optional::stream).toList(),
+                    admitted.stream().map(responses::get).toList(),
                     trip);
-            route.write(admitted.stream().map(Member::request).toList(), trip);
             trip.send();
             AfterCommit.run(() -> sizes.record(admitted.size()));
         }
-        return responses;
-    }
-
-    private static StoredResponse stored(GroupedPost.Response response) {
-        return new StoredResponse(
-                response.status(),
-                Map.of(
-                        HttpHeaders.CONTENT_TYPE,
-                        MediaType.APPLICATION_JSON_VALUE,
-                        HttpHeaders.LOCATION,
-                        response.location().toASCIIString()),
-                response.json());
+        return group.stream()
+                .map(member -> Optional.ofNullable(responses.get(member)))
+                .toList();
     }
 }
