@@ -18,7 +18,9 @@ import dev.paysaga.saga.StorableText;
 import dev.paysaga.saga.inbox.PlainRecordDecoder;
 import dev.paysaga.saga.web.FieldError;
 import dev.paysaga.saga.web.problem.JsonErrors;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,15 +64,12 @@ final class JsonRequests implements PlainRecordDecoder {
     @Override
     public SpecificRecord decode(String topic, @Nullable String header, byte[] value) {
         String declared = header != null && isRequest(header) ? header : null;
-        // In an order, another "type" is an unknown field.
-        String type = member(value, TYPE)
-                .map(JsonRequests::knownType)
-                .filter(given -> isRequest(given) || member(value, "currency").isEmpty() || looksLikeChange(value))
-                .orElse(requireNonNullElse(declared, PLACE));
+        Members members = Members.of(value);
+        String type = typeInBody(members).orElse(requireNonNullElse(declared, PLACE));
         Validation<SpecificRecord> request;
         try {
             request = declared == null || declared.equals(type)
-                    ? read(type, value)
+                    ? read(type, value, members)
                     : Validation.invalid(TYPE, "must not differ from the header ce_type, " + declared);
         } catch (JacksonException e) {
             FieldError error = JsonErrors.explain(e);
@@ -79,8 +77,15 @@ final class JsonRequests implements PlainRecordDecoder {
         }
         return switch (request) {
             case Validation.Valid<SpecificRecord>(SpecificRecord event) -> event;
-            case Validation.Invalid<SpecificRecord> invalid -> rejected(type, value, invalid.violations());
+            case Validation.Invalid<SpecificRecord> invalid -> rejected(type, members, invalid.violations());
         };
+    }
+
+    /** In an order, a {@code type} that names no request is only an unknown field. */
+    private static Optional<String> typeInBody(Members members) {
+        return members.get(TYPE)
+                .map(JsonRequests::knownType)
+                .filter(type -> isRequest(type) || !members.lookLikeOrder());
     }
 
     private static boolean isRequest(String type) {
@@ -98,7 +103,7 @@ final class JsonRequests implements PlainRecordDecoder {
                         .orElse(given);
     }
 
-    private Validation<SpecificRecord> read(String type, byte[] value) {
+    private Validation<SpecificRecord> read(String type, byte[] value, Members members) {
         if (!(json.readTree(value) instanceof ObjectNode body)) {
             return Validation.invalid("body", "must be one object");
         }
@@ -109,22 +114,11 @@ final class JsonRequests implements PlainRecordDecoder {
         if (body.path(TYPE).isString() && knownType(body.path(TYPE).asString()).equals(type)) {
             body.remove(TYPE);
         }
-        if (!type.equals(PLACE) || looksLikeChange(value)) {
+        if (!type.equals(PLACE) || members.lookLikeChange()) {
             return new JsonChanges(json).read(type, merchant, body);
         }
         OrderRequest request = json.treeToValue(body, OrderRequest.class);
         return validator.validate(request, merchant).map(terms -> requested(terms, request));
-    }
-
-    /** For the refusal only: a missing type is never inferred. */
-    private static boolean looksLikeChange(byte[] value) {
-        return changeNumber(value).isPresent()
-                || (member(value, "orderId").isPresent()
-                        && member(value, "currency").isEmpty());
-    }
-
-    private static Optional<String> changeNumber(byte[] value) {
-        return member(value, "refundNo").or(() -> member(value, "captureNo"));
     }
 
     /** With the lines as sent: the event is validated again, and merged lines may exceed the limit of one line. */
@@ -152,18 +146,18 @@ final class JsonRequests implements PlainRecordDecoder {
     }
 
     /** @throws IllegalArgumentException if the record names no merchant, which every OrderRejected has */
-    private static OrderRejected rejected(String type, byte[] value, List<Violation> violations) {
-        String merchant = member(value, MERCHANT).orElse("");
-        Optional<String> number = member(value, "outTradeNo");
-        OrderRejected rejected = type.equals(PLACE) && !looksLikeChange(value)
+    private static OrderRejected rejected(String type, Members members, List<Violation> violations) {
+        String merchant = members.get(MERCHANT).orElse("");
+        Optional<String> number = members.get("outTradeNo");
+        OrderRejected rejected = type.equals(PLACE) && !members.lookLikeChange()
                 ? OrderRequest.reject(merchant, number.orElse(""), violations)
                 : ChangeRequest.refuse(
                         merchant,
                         new RefusedChange(
                                 type.equals(PLACE) ? "" : type,
-                                member(value, "orderId").orElse(null),
+                                members.get("orderId").orElse(null),
                                 number.orElse(null),
-                                changeNumber(value).orElse(null)),
+                                members.changeNumber().orElse(null)),
                         violations);
         if (rejected.getMerchantId().isEmpty()) {
             throw new IllegalArgumentException("neither Avro nor a JSON order: " + rejected.getDetail());
@@ -171,21 +165,38 @@ final class JsonRequests implements PlainRecordDecoder {
         return rejected;
     }
 
-    /** The value of a top-level member, even if the JSON is malformed after it; empty if there is none. */
-    private static Optional<String> member(byte[] value, String name) {
-        try (JsonParser parser = JsonMapper.shared().createParser(value)) {
-            parser.nextToken();
-            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-                boolean wanted = name.equals(parser.currentName());
+    /** The top-level members, as far as the JSON is well-formed. They choose the wording of a refusal; a missing type is never inferred. */
+    private record Members(Map<String, Optional<String>> byName) {
+
+        static Members of(byte[] value) {
+            var byName = new HashMap<String, Optional<String>>();
+            try (JsonParser parser = JsonMapper.shared().createParser(value)) {
                 parser.nextToken();
-                if (wanted) {
-                    return Optional.ofNullable(parser.getValueAsString()).map(StorableText::of);
+                while (parser.nextName() instanceof String name) {
+                    parser.nextToken();
+                    byName.putIfAbsent(name, Optional.ofNullable(parser.getValueAsString()));
+                    parser.skipChildren();
                 }
-                parser.skipChildren();
+            } catch (JacksonException malformed) {
+                // The members before the fault can still name the merchant who gets the refusal.
             }
-            return Optional.empty();
-        } catch (JacksonException malformed) {
-            return Optional.empty();
+            return new Members(byName);
+        }
+
+        Optional<String> get(String name) {
+            return byName.getOrDefault(name, Optional.empty()).map(StorableText::of);
+        }
+
+        Optional<String> changeNumber() {
+            return get("refundNo").or(() -> get("captureNo"));
+        }
+
+        boolean lookLikeOrder() {
+            return get("currency").isPresent() && changeNumber().isEmpty();
+        }
+
+        boolean lookLikeChange() {
+            return changeNumber().isPresent() || (get("orderId").isPresent() && !lookLikeOrder());
         }
     }
 }
