@@ -18,8 +18,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Tells what a controller has asked JPA to save in a {@link RequestTransaction} from what it has only changed. If it refuses a form,
- * just the former is stored.
+ * Records which entities a controller saves explicitly in a {@link RequestTransaction}. JPA would also store every entity that was merely
+ * changed, such as one that a form is bound to. If the controller refuses the form, its saves must be committed without that input.
  */
 final class JpaWrites implements TransactionSynchronization {
 
