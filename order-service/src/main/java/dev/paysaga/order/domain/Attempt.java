@@ -14,15 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Attempt(@Nullable UUID waitsFor, boolean replaced, boolean expired, boolean anotherWay) {
 
-    public static final Attempt NONE = new Attempt(null, false);
+    public static final Attempt NONE = new Attempt(null, false, false, false);
 
-    static final Attempt REPLACED = new Attempt(null, true);
+    static final Attempt REPLACED = new Attempt(null, true, false, false);
 
     static final Attempt EXPIRED = new Attempt(null, true, true, false);
-
-    public Attempt(@Nullable UUID waitsFor, boolean replaced) {
-        this(waitsFor, replaced, false, false);
-    }
 
     static Attempt behind(UUID earlier, boolean anotherWay) {
         return new Attempt(earlier, false, false, anotherWay);

@@ -39,18 +39,7 @@ public record CardTerms(
     public static final Duration LONGEST_TIMEOUT = Duration.ofHours(23);
 
     public CardTerms(String method, String returnUrl, String capture, @Nullable Long timeoutSeconds) {
-        this(method, returnUrl, capture, timeoutSeconds, null, null);
-    }
-
-    /** Without a description. */
-    public CardTerms(
-            String method,
-            String returnUrl,
-            String capture,
-            @Nullable Long timeoutSeconds,
-            @Nullable String cancelUrl,
-            @Nullable String locale) {
-        this(method, returnUrl, capture, timeoutSeconds, cancelUrl, locale, null);
+        this(method, returnUrl, capture, timeoutSeconds, null, null, null);
     }
 
     static @Nullable CardTerms of(@Nullable OrderPayment payment) {

@@ -52,7 +52,7 @@ final class CardOrders {
     /** As {@link #after}, with the method CHECKOUT. */
     static Order checkout(String steps) {
         var payment = new CardTerms(
-                "CHECKOUT", "https://shop.example/done", "AUTOMATIC", null, "https://shop.example/", "nl");
+                "CHECKOUT", "https://shop.example/done", "AUTOMATIC", null, "https://shop.example/", "nl", null);
         return after(terms(payment, LINES), steps);
     }
 

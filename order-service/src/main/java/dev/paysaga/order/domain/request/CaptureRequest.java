@@ -22,10 +22,6 @@ public record CaptureRequest(
         @Nullable List<@Nullable CaptureLine> lines,
         @Nullable Long amount) {
 
-    public CaptureRequest(@Nullable String captureNo, @Nullable List<@Nullable CaptureLine> lines) {
-        this(captureNo, lines, null);
-    }
-
     /** As {@link CaptureTerms.Part}. */
     public record CaptureLine(
             @Text(pattern = Names.PATTERN, minLength = 1, maxLength = Names.LONGEST) @Nullable

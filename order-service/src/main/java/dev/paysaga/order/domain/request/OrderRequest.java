@@ -116,19 +116,6 @@ public record OrderRequest(
         }
     }
 
-    /** Without a reference. */
-    public OrderRequest(
-            @Nullable String outTradeNo,
-            @Nullable String payerAccountId,
-            @Nullable String currency,
-            @Nullable Long amount,
-            @Nullable List<@Nullable Line> lines,
-            @Nullable String notifyUrl,
-            @Nullable PaymentRequest payment,
-            @Nullable Map<String, @Nullable String> metadata) {
-        this(outTradeNo, payerAccountId, currency, amount, lines, notifyUrl, payment, metadata, null);
-    }
-
     /** The request of another system, received from Kafka. */
     public static OrderRequest of(OrderRequested event) {
         List<@Nullable Line> lines = new ArrayList<>();

@@ -297,6 +297,6 @@ class OrderRequestTest {
             Long amount,
             List<OrderRequest.Line> lines,
             String notifyUrl) {
-        return new OrderRequest(number, payer, currency, amount, lines, notifyUrl, null, null);
+        return new OrderRequest(number, payer, currency, amount, lines, notifyUrl, null, null, null);
     }
 }
