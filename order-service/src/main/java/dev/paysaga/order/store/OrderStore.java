@@ -29,7 +29,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.stereotype.Component;
@@ -206,7 +205,7 @@ public final class OrderStore {
 
     /** Locks the order with the number of these terms, and the orders with their reference. */
     public LockedOrders lockWithReference(Terms terms) {
-        List<Reference> references = Stream.ofNullable(terms.scopedReference()).toList();
+        List<Reference> references = terms.scopedReference() instanceof Reference own ? List.of(own) : List.of();
         return roundTrip().read(trip -> lock(List.of(), List.of(terms.number()), references, List.of(), trip));
     }
 
