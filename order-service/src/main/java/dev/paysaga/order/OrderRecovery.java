@@ -21,6 +21,7 @@ import dev.paysaga.saga.recovery.StateRecovery;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +112,7 @@ final class OrderRecovery implements StateRecovery {
     private void undo(UUID orderId, Order twin) {
         LockedOrders orders = store.lock(orderId);
         Decision canceled = PublishedHistory.undo(orders.find(orderId).orElseThrow());
-        UUID cause = EventIds.derive(orderId, OrderService.SERVICE, "Duplicate", 0);
-        orders.record(cause, RECOVERY, canceled);
+        orders.record(EventIds.derive(orderId, OrderService.SERVICE, "Duplicate", 0), RECOVERY, canceled);
         writer.saveRecovered(orders);
         workOrders.openDuplicate(canceled.order(), twin);
     }
@@ -123,6 +123,7 @@ final class OrderRecovery implements StateRecovery {
      */
     private void undoRivals(UUID orderId, Terms terms, List<SpecificRecord> published) {
         LockedOrders orders = store.lockWithReference(terms);
+        var reports = new ArrayList<Runnable>();
         for (Order rival : orders.withReferenceOf(terms)) {
             Order recovered = orders.find(orderId).orElseThrow();
             if (rival.orderId().compareTo(orderId) > 0
@@ -130,10 +131,11 @@ final class OrderRecovery implements StateRecovery {
                     && !store.wasRestored(rival.orderId(), RECOVERY)) {
                 UUID cause = EventIds.derive(undone.order().orderId(), OrderService.SERVICE, "Duplicate", 0);
                 orders.record(cause, RECOVERY, undone);
-                workOrders.openRival(recovered, rival, undone.order());
+                reports.add(() -> workOrders.openRival(recovered, rival, undone.order()));
             }
         }
         writer.saveRecovered(orders);
+        reports.forEach(Runnable::run);
     }
 
     /** Runs for every restored order of a reference, because the earlier and the queued one can be restored in either order. */
