@@ -1,8 +1,8 @@
 package dev.paysaga.saga.relay;
 
 import dev.paysaga.saga.jdbc.SynchronousCommit;
+import dev.paysaga.saga.relay.internal.Resends;
 import dev.paysaga.saga.repair.internal.ResendPlan;
-import dev.paysaga.saga.repair.internal.Resends;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

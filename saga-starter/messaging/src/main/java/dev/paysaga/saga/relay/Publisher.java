@@ -1,6 +1,6 @@
 package dev.paysaga.saga.relay;
 
-import dev.paysaga.saga.repair.internal.Resends;
+import dev.paysaga.saga.relay.internal.Resends;
 import dev.paysaga.saga.trace.Spans;
 import dev.paysaga.saga.trace.TraceSpan;
 import dev.paysaga.saga.trace.Traces;

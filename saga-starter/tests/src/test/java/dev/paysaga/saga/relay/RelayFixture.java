@@ -4,7 +4,7 @@ import static dev.paysaga.saga.relay.RelayFixture.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.paysaga.saga.repair.internal.Resends;
+import dev.paysaga.saga.relay.internal.Resends;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;

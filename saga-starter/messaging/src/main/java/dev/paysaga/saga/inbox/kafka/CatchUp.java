@@ -2,10 +2,10 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.PollPosition;
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.repair.internal.GroupWatch;
-import dev.paysaga.saga.repair.internal.Position;
 import dev.paysaga.wire.internal.MergedRecords;
 import java.time.Duration;
 import java.util.ArrayList;

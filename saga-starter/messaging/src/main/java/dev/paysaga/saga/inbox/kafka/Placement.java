@@ -1,9 +1,9 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.inbox.kafka.LaneListener.Failure;
 import dev.paysaga.saga.repair.internal.GroupPositions;
-import dev.paysaga.saga.repair.internal.Position;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

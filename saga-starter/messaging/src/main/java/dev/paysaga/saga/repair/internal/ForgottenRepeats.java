@@ -1,6 +1,7 @@
 package dev.paysaga.saga.repair.internal;
 
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.time.Duration;
 import java.time.Instant;

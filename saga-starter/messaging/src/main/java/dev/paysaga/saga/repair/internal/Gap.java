@@ -1,5 +1,6 @@
 package dev.paysaga.saga.repair.internal;
 
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.repair.internal.RepairTopic.Message;
 import dev.paysaga.wire.internal.TopicState;
 import java.time.Duration;

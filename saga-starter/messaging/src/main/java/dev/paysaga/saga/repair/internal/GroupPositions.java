@@ -1,6 +1,7 @@
 package dev.paysaga.saga.repair.internal;
 
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.repair.internal.Gap.Cause;
 import dev.paysaga.saga.repair.internal.Gap.Finding;
 import dev.paysaga.saga.repair.internal.Gap.Loss;

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.repair.internal;
 
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.outbox.internal.RunningTime;
 import dev.paysaga.saga.repair.internal.PositionChanges.End;
 import dev.paysaga.wire.internal.MergedRecords;

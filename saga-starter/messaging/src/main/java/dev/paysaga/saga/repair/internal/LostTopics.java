@@ -4,6 +4,7 @@ import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.datasource.ConnectionPool;
 import dev.paysaga.saga.outbox.internal.RunningTime;
+import dev.paysaga.saga.relay.internal.Resends;
 import dev.paysaga.saga.repair.internal.PublishedTopic.Expected;
 import dev.paysaga.saga.repair.internal.PublishedTopic.Facts;
 import dev.paysaga.saga.repair.internal.PublishedTopic.Job;

@@ -2,6 +2,7 @@ package dev.paysaga.saga.repair.internal;
 
 import static dev.paysaga.saga.jdbc.Rows.column;
 
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.wire.internal.TopicState;
 import java.sql.Timestamp;
 import java.time.Instant;

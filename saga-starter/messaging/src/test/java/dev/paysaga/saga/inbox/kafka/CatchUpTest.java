@@ -2,7 +2,7 @@ package dev.paysaga.saga.inbox.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.saga.repair.internal.Position;
+import dev.paysaga.saga.inbox.internal.Position;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

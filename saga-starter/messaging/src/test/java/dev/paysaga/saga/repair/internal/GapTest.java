@@ -2,6 +2,7 @@ package dev.paysaga.saga.repair.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.repair.internal.Gap.Cause;
 import dev.paysaga.saga.repair.internal.Gap.Finding;
 import dev.paysaga.saga.repair.internal.Gap.Loss;

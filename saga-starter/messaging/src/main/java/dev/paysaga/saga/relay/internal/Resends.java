@@ -1,5 +1,6 @@
-package dev.paysaga.saga.repair.internal;
+package dev.paysaga.saga.relay.internal;
 
+import dev.paysaga.saga.repair.internal.ResendPlan;
 import java.util.List;
 import org.apache.kafka.clients.producer.RecordMetadata;
 

@@ -1,4 +1,4 @@
-package dev.paysaga.saga.repair.internal;
+package dev.paysaga.saga.inbox.internal;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Position(
         long next, long passed, @Nullable String topicId, long generation, long first, boolean held, Instant readUpTo) {
 
-    static Position read(ResultSet row) throws SQLException {
+    public static Position read(ResultSet row) throws SQLException {
         Timestamp readUpTo = row.getTimestamp("read_up_to");
         return new Position(
                 row.getLong("next_offset"),
