@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The events that one cause led to.
  *
  * @param cause the event or aggregate that led to these events; their ids derive from it
- * @param events what is announced, in order
+ * @param events in the order in which they are published
  * @param traceparent W3C trace context of the cause; null if it had none
  */
 public record Announcement(

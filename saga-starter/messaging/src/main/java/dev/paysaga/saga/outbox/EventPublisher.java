@@ -1,10 +1,12 @@
 package dev.paysaga.saga.outbox;
 
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.outbox.OutboxRows.Encoded;
 import dev.paysaga.wire.EventCatalog;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.avro.specific.SpecificRecord;
@@ -27,8 +29,8 @@ import org.springframework.util.Assert;
  * pending JPA changes are flushed first.
  */
 public final class EventPublisher {
-    private final Function<SpecificRecord, Outbox.Encoded> avro;
-    private final Destination destination;
+    private final Function<SpecificRecord, Encoded> avro;
+    private final BiConsumer<Origin, Encoded> destination;
     private final Predicate<String> declared;
 
     /** Null in a context without a transaction manager, such as that of a web test. */
@@ -36,20 +38,15 @@ public final class EventPublisher {
 
     private final ThreadLocal<@Nullable Origin> handled = new ThreadLocal<>();
 
-    private record Origin(UUID cause, @Nullable String traceparent, AtomicInteger published) {}
-
-    /** As {@link Outbox#append(UUID, int, String, Outbox.Encoded)}. */
-    private interface Destination {
-        void append(UUID cause, int index, @Nullable String traceparent, Outbox.Encoded event);
-    }
+    record Origin(UUID cause, @Nullable String traceparent, AtomicInteger published) {}
 
     EventPublisher(Outbox outbox, List<String> topics, PlatformTransactionManager transactions) {
         this(outbox::encode, outbox::append, topics::contains, transactions);
     }
 
     private EventPublisher(
-            Function<SpecificRecord, Outbox.Encoded> avro,
-            Destination destination,
+            Function<SpecificRecord, Encoded> avro,
+            BiConsumer<Origin, Encoded> destination,
             Predicate<String> declared,
             @Nullable PlatformTransactionManager transactions) {
         this.avro = avro;
@@ -68,12 +65,12 @@ public final class EventPublisher {
     public static EventPublisher withoutOutbox(ApplicationContext context, EventSink sink) {
         var topics = Binder.get(context.getEnvironment()).bind("saga.produces", Bindable.listOf(String.class));
         return new EventPublisher(
-                event -> new Outbox.Encoded(
+                event -> new Encoded(
                         context.getBean(EventCatalog.class).route(event),
                         event.getSchema().getName(),
                         new byte[0],
                         event),
-                (cause, index, traceparent, event) ->
+                (origin, event) ->
                         sink.accept(event.route().topic(), event.route().aggregateId(), event.source()),
                 topic -> !topics.isBound() || topics.get().contains(topic),
                 context.getBeanProvider(PlatformTransactionManager.class).getIfUnique());
@@ -142,15 +139,13 @@ public final class EventPublisher {
         });
     }
 
-    private void append(Outbox.Encoded event) {
+    private void append(Encoded event) {
         Origin current = handled.get();
         Origin origin = current != null
                 ? current
                 : new Origin(EventIds.next(System.currentTimeMillis()), null, new AtomicInteger());
-        Runnable append = () ->
-                destination.append(origin.cause(), origin.published().getAndIncrement(), origin.traceparent(), event);
         if (transaction == null) {
-            append.run();
+            destination.accept(origin, event);
             return;
         }
         // In an AFTER_COMMIT listener the transaction still counts as active, but its synchronization has ended.
@@ -160,7 +155,7 @@ public final class EventPublisher {
                 "Publish events inside the transaction of their change, for example in a @Transactional method");
         transaction.executeWithoutResult(status -> {
             status.flush();
-            append.run();
+            destination.accept(origin, event);
         });
     }
 }

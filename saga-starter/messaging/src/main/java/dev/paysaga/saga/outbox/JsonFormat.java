@@ -40,12 +40,12 @@ public final class JsonFormat {
         return named == null ? event.getSimpleName() : named.value();
     }
 
-    static Outbox.Encoded encode(String topic, String key, Record event) {
+    static OutboxRows.Encoded encode(String topic, String key, Record event) {
         byte[] value = MAPPER.writeValueAsBytes(event);
         String zones = Zones.of(event, value, MAPPER);
         var headers = zones == null ? Map.of(CONTENT_TYPE, JSON) : Map.of(CONTENT_TYPE, JSON, ZONES, zones);
         String type = typeOf(event.getClass());
-        return new Outbox.Encoded(new EventRoute(topic, type, key, headers), type, value, event);
+        return new OutboxRows.Encoded(new EventRoute(topic, type, key, headers), type, value, event);
     }
 
     /** @throws IllegalArgumentException if the value does not fit the type */

@@ -1,4 +1,4 @@
-/** The transactional outbox: events are inserted in the transaction that they tell of. Start at {@link Outbox}. */
+/** The transactional outbox: events are inserted in the transaction of their change. Start at {@link Outbox}. */
 @NullMarked
 package dev.paysaga.saga.outbox;
 
