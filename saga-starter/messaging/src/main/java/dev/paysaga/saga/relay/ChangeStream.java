@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -28,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of the Debezium engine, which reads the outbox from the write-ahead log. After a failure it does not restart itself: {@link
- * OutboxRelay} starts a new one.
+ * One run of the Debezium engine, which reads the outbox from the write-ahead log. {@link OutboxReplicationConnection} hands its
+ * rows to the {@link RelayTerm}. After a failure it does not restart itself: {@link OutboxRelay} starts a new one.
  */
 final class ChangeStream implements AutoCloseable {
 
@@ -44,39 +45,8 @@ final class ChangeStream implements AutoCloseable {
     /** How long to pause when there is no input and it cannot be awaited. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** Receives what the stream delivers, in the order of the log and on the thread that reads it. */
-    interface Listener {
-
-        /**
-         * Handles a committed row.
-         *
-         * @param transaction the lower 32 bits of its transaction's id
-         * @throws SQLException ends the stream with this failure, as any other exception
-         */
-        void row(int transaction, OutboxRow row) throws SQLException;
-
-        /** As {@link #row}, for a row whose table Debezium cannot resolve. */
-        void unreadableRow(int transaction) throws SQLException;
-
-        /**
-         * Handles a message of {@code pg_logical_emit_message}.
-         *
-         * @return whether everything before it is done, so that the server need not keep its log up to here
-         * @throws SQLException ends the stream with this failure, as any other exception
-         */
-        boolean message(String prefix, byte[] content) throws SQLException;
-
-        /**
-         * Called when everything that the server has sent is handled.
-         *
-         * @return whether to wait for more; false to read again at once
-         * @throws SQLException ends the stream with this failure, as any other exception
-         */
-        boolean caughtUp() throws SQLException;
-    }
-
-    private final String name;
-    private final Listener listener;
+    final String name;
+    final RelayTerm term;
     private final DebeziumEngine<RecordChangeEvent<SourceRecord>> engine;
     private final Thread owner = Thread.currentThread();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -84,28 +54,32 @@ final class ChangeStream implements AutoCloseable {
     private volatile boolean broken;
     private final Queue<WaitableSocket> sockets = new ConcurrentLinkedQueue<>();
 
-    private ChangeStream(Properties settings, Listener listener) {
+    private ChangeStream(Properties settings, RelayTerm term) {
         this.name = settings.getProperty(NAME);
-        this.listener = listener;
-        this.engine = DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
+        this.term = term;
+        this.engine = engine(settings, reason -> failure.compareAndSet(null, reason));
+    }
+
+    private static DebeziumEngine<RecordChangeEvent<SourceRecord>> engine(
+            Properties settings, Consumer<Throwable> failed) {
+        return DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
                 .using(settings)
                 .using((success, message, error) -> {
                     if (!success) {
-                        failure.compareAndSet(null, error != null ? error : new IllegalStateException(message));
+                        failed.accept(error != null ? error : new IllegalStateException(message));
                     }
                 })
-                .notifying((messages, committer) -> {
-                    // Only messages before which everything is done arrive here. The position of the last includes all
-                    // before it.
-                    committer.markProcessed(messages.getLast());
+                .notifying((marks, committer) -> {
+                    // No rows arrive here, only marks before which Kafka has everything. The last includes the others.
+                    committer.markProcessed(marks.getLast());
                     committer.markBatchFinished();
                 })
                 .build();
     }
 
     static ChangeStream start(
-            RelayDatabase database, Publication publication, RelayProperties properties, Listener listener) {
-        var stream = new ChangeStream(settings(database, publication, properties), listener);
+            RelayDatabase database, Publication publication, RelayProperties properties, RelayTerm term) {
+        var stream = new ChangeStream(settings(database, publication, properties), term);
         Thread.ofPlatform().daemon().name("outbox-relay-engine").start(stream::run);
         return stream;
     }
@@ -122,7 +96,7 @@ final class ChangeStream implements AutoCloseable {
     static void warmUp(RelayDatabase database, Publication publication, RelayProperties properties) {
         Properties settings = settings(database, publication, properties);
         try {
-            var neverRun = new ChangeStream(settings, new NoListener());
+            var neverRun = engine(settings, reason -> {});
             Map<String, String> asText = settings.stringPropertyNames().stream()
                     .collect(Collectors.toMap(Function.identity(), settings::getProperty));
             new OutboxConnector().validate(asText);
@@ -130,14 +104,6 @@ final class ChangeStream implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.debug("The warm-up failed; the first take-over will take longer", e);
         }
-    }
-
-    String name() {
-        return name;
-    }
-
-    Listener listener() {
-        return listener;
     }
 
     /** To be called for each socket of the replication connection. */
@@ -281,8 +247,7 @@ final class ChangeStream implements AutoCloseable {
         settings.put("retriable.restart.connector.wait.ms", "500");
 
         // Of the queue for messages, which wakes its reader when it has one. It is longer than the time between two
-        // marks,
-        // because Debezium ends it with a busy loop.
+        // marks, because Debezium ends it with a busy loop.
         long mostBetweenMarks = Math.max(
                 RelayTerm.QUIET_INTERVAL.toMillis(),
                 properties.watermarkInterval().toMillis());
@@ -302,29 +267,5 @@ final class ChangeStream implements AutoCloseable {
         settings.put("advanced.metrics.enable", "false");
         settings.put("openlineage.integration.enabled", "false");
         return settings;
-    }
-
-    /** For a stream that never runs. */
-    private static final class NoListener implements Listener {
-
-        @Override
-        public void row(int transaction, OutboxRow row) {
-            throw new IllegalStateException("this stream does not run");
-        }
-
-        @Override
-        public void unreadableRow(int transaction) {
-            throw new IllegalStateException("this stream does not run");
-        }
-
-        @Override
-        public boolean message(String prefix, byte[] content) {
-            throw new IllegalStateException("this stream does not run");
-        }
-
-        @Override
-        public boolean caughtUp() {
-            throw new IllegalStateException("this stream does not run");
-        }
     }
 }

@@ -6,6 +6,7 @@ import io.debezium.connector.postgresql.connection.ReplicationConnection;
 import io.debezium.connector.postgresql.connection.ReplicationMessage;
 import io.debezium.connector.postgresql.connection.ReplicationMessage.Operation;
 import io.debezium.connector.postgresql.connection.ReplicationStream;
+import io.debezium.connector.postgresql.connection.ReplicationStream.ReplicationMessageProcessor;
 import io.debezium.connector.postgresql.connection.WalPositionLocator;
 import io.debezium.connector.postgresql.spi.SlotCreationResult;
 import java.sql.SQLException;
@@ -13,35 +14,47 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Debezium's replication connection with two differences. It waits for the server's input, where Debezium asks for it in a loop. And it
- * passes decoded rows and messages to the stream's listener, where Debezium makes an event of each.
+ * Where Debezium hands outbox rows to the relay. This is its replication connection with two differences. Decoded rows go straight to the
+ * {@link RelayTerm}, and never become Debezium events. And it waits for the server's input, where Debezium asks for it in a loop.
  *
  * <p>Debezium gets only the messages before which everything is done. It makes an event of each, and confirms the event's position to the
  * server, which can then remove its log up to there.
  */
 @SuppressWarnings("try") // close() of Debezium's interfaces throws Exception
-final class OutboxReplicationConnection implements ReplicationConnection {
+record OutboxReplicationConnection(ReplicationConnection debezium, ChangeStream changes)
+        implements ReplicationConnection {
 
     /** Debezium stops between two reads. So this must be well below {@code executor.shutdown.timeout.ms}. */
     private static final int MAX_WAIT_MILLIS = 250;
 
-    private final ReplicationConnection debezium;
-    private final ChangeStream changes;
-
-    OutboxReplicationConnection(ReplicationConnection debezium, ChangeStream changes) {
-        this.debezium = debezium;
-        this.changes = changes;
+    /**
+     * Called for each message that Debezium has decoded from the write-ahead log. The beginnings and ends of transactions are dropped:
+     * Debezium would count them as filtered events and warn that the slot does not advance.
+     */
+    private static void handOver(ReplicationMessage message, RelayTerm term, ReplicationMessageProcessor events)
+            throws SQLException, InterruptedException {
+        if (message.getOperation() == Operation.INSERT) {
+            int transaction = (int) message.getTransactionId().orElseThrow();
+            if (message.isSkippedMessage()) {
+                term.unreadableRow(transaction);
+            } else {
+                term.row(transaction, OutboxRow.of(message));
+            }
+        } else if (message instanceof LogicalDecodingMessage mark
+                && term.message(mark.getPrefix(), mark.getContent())) {
+            events.process(message);
+        }
     }
 
     @Override
     public ReplicationStream startStreaming(WalPositionLocator position) throws SQLException, InterruptedException {
-        return new OutboxStream(debezium.startStreaming(position));
+        return new OutboxStream(debezium.startStreaming(position), changes);
     }
 
     @Override
     public ReplicationStream startStreaming(Lsn offset, WalPositionLocator position)
             throws SQLException, InterruptedException {
-        return new OutboxStream(debezium.startStreaming(offset, position));
+        return new OutboxStream(debezium.startStreaming(offset, position), changes);
     }
 
     @Override
@@ -69,49 +82,21 @@ final class OutboxReplicationConnection implements ReplicationConnection {
         debezium.close();
     }
 
-    private final class OutboxStream implements ReplicationStream {
-
-        private final ReplicationStream stream;
-
-        OutboxStream(ReplicationStream stream) {
-            this.stream = stream;
-        }
+    private record OutboxStream(ReplicationStream stream, ChangeStream changes) implements ReplicationStream {
 
         /** @return always true: after five times false Debezium would pause without reading */
         @Override
         public boolean readPending(ReplicationMessageProcessor events) throws SQLException, InterruptedException {
             try {
-                if (!stream.readPending(message -> handle(message, events))
-                        && changes.listener().caughtUp()
+                if (!stream.readPending(message -> handOver(message, changes.term, events))
+                        && changes.term.caughtUp()
                         && changes.awaitInput(MAX_WAIT_MILLIS)) {
-                    stream.readPending(message -> handle(message, events));
+                    stream.readPending(message -> handOver(message, changes.term, events));
                 }
                 return true;
             } catch (SQLException | RuntimeException e) {
                 changes.readingFailed(e);
                 throw e;
-            }
-        }
-
-        /**
-         * The beginnings and ends of transactions are dropped. Debezium would count them as filtered events and warn that the slot does
-         * not advance.
-         */
-        private void handle(ReplicationMessage message, ReplicationMessageProcessor events)
-                throws SQLException, InterruptedException {
-            if (message.isSkippedMessage()) {
-                if (message.getOperation() == Operation.INSERT) {
-                    changes.listener()
-                            .unreadableRow((int) message.getTransactionId().orElseThrow());
-                }
-                return;
-            }
-            if (message instanceof LogicalDecodingMessage logical) {
-                if (changes.listener().message(logical.getPrefix(), logical.getContent())) {
-                    events.process(message);
-                }
-            } else if (message.getOperation() == Operation.INSERT) {
-                changes.listener().row((int) message.getTransactionId().orElseThrow(), OutboxRow.of(message));
             }
         }
 

@@ -38,7 +38,7 @@ public final class OutboxTask extends PostgresConnectorTask {
             // Only for this connection. Debezium opens others, which need no special sockets.
             waitable = new PostgresConnectorConfig(settings.edit()
                     .with("driver.socketFactory", WaitableSocketFactory.class.getName())
-                    .with("driver.socketFactoryArg", stream.name())
+                    .with("driver.socketFactoryArg", stream.name)
                     .build());
         }
         return new OutboxReplicationConnection(super.buildReplicationConnection(jdbc, schema, waitable), stream);

@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
  * watermark and releases the log.
  *
  * <p>Rows are collected until the stream has no more at the moment, so that one query tells for all of them whether they are visible.
+ * Rows and messages arrive in the order of the log, on the thread that reads it. Any exception ends the term.
  */
-final class RelayTerm implements ChangeStream.Listener {
+final class RelayTerm {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayTerm.class);
 
@@ -82,8 +83,8 @@ final class RelayTerm implements ChangeStream.Listener {
         this.untilNextMark = untilNextMark;
     }
 
-    @Override
-    public void row(int transaction, OutboxRow row) throws SQLException {
+    /** @param transaction the lower 32 bits of the id of the transaction that has committed the row */
+    void row(int transaction, OutboxRow row) throws SQLException {
         rowsCame = true;
         quiet = false;
         backFillOnce();
@@ -96,9 +97,8 @@ final class RelayTerm implements ChangeStream.Listener {
         waiting.begin(ReaderWait.STREAM);
     }
 
-    /** Ends the term before a mark can pass over the row. The next term's back-fill sends it. */
-    @Override
-    public void unreadableRow(int transaction) throws SQLException {
+    /** Debezium cannot resolve the row's table. Ends the term before a mark can pass over the row; the next back-fill sends it. */
+    void unreadableRow(int transaction) throws SQLException {
         backFillOnce();
         if (!backFill.covers(transaction)) {
             throw new IllegalStateException(
@@ -108,8 +108,8 @@ final class RelayTerm implements ChangeStream.Listener {
         waiting.begin(ReaderWait.STREAM);
     }
 
-    @Override
-    public boolean caughtUp() throws SQLException {
+    /** Called when all that the server has sent is handled. Returns whether to wait for more, instead of reading again at once. */
+    boolean caughtUp() throws SQLException {
         if (collected.isEmpty()) {
             return true;
         }
@@ -139,8 +139,8 @@ final class RelayTerm implements ChangeStream.Listener {
         nextQuery = ended + PACER.pauseNanos(rows, ended - began);
     }
 
-    @Override
-    public boolean message(String prefix, byte[] content) throws SQLException {
+    /** Handles a logical message. Returns whether everything before it is done, so that the server can remove its log up to here. */
+    boolean message(String prefix, byte[] content) throws SQLException {
         backFillOnce();
         @Nullable Mark mark = ownMark(prefix, content);
         if (mark != null) {
