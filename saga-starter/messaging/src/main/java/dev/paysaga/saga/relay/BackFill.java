@@ -2,16 +2,14 @@ package dev.paysaga.saga.relay;
 
 import dev.paysaga.saga.jdbc.SynchronousCommit;
 import dev.paysaga.saga.relay.internal.Resends;
-import dev.paysaga.saga.repair.internal.ResendPlan;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -60,13 +58,12 @@ final class BackFill {
      * @throws SQLException if the database fails
      */
     long run() throws SQLException {
-        Map<String, ResendPlan> plans =
-                resends.begin().stream().collect(Collectors.toMap(ResendPlan::topic, plan -> plan));
+        Resends.Plan lost = resends.begin();
         long rows = 0;
         try (Connection connection = database.connect("relay back-fill");
                 Statement sql = connection.createStatement()) {
             before = Snapshot.current(connection);
-            String query = query(sql, plans.values());
+            String query = query(sql, lost.conditions());
             // The driver uses the fetch size only inside a transaction.
             connection.setAutoCommit(false);
             sql.setFetchSize(FETCH_SIZE);
@@ -75,11 +72,10 @@ final class BackFill {
                 waiting.begin(ReaderWait.KAFKA);
                 while (result.next()) {
                     OutboxRow row = OutboxRow.read(result);
-                    ResendPlan plan = plans.get(row.topic());
-                    if (plan != null && !result.getBoolean("unproven") && !plan.includes(row.aggregateId())) {
+                    if (!result.getBoolean("unproven") && !lost.includes(row.topic(), row.aggregateId())) {
                         continue;
                     }
-                    publisher.send(row, plan == null ? Map.of() : plan.add(Instant.parse(row.time())));
+                    publisher.send(row, lost.add(row.topic(), Instant.parse(row.time())));
                     if (sent.size() < REMEMBERED_IDS) {
                         sent.add(row.id());
                     }
@@ -90,15 +86,15 @@ final class BackFill {
             }
         }
         publisher.awaitAcknowledgements();
-        plans.values().forEach(resends::done);
+        lost.done();
         return rows;
     }
 
     /** The watermark is a literal: with a subquery, the planner expects a third of all rows, and scans the whole outbox. */
-    private static String query(Statement sql, Collection<ResendPlan> plans) throws SQLException {
+    private static String query(Statement sql, List<String> conditions) throws SQLException {
         try (ResultSet state = sql.executeQuery("select watermark from relay_state")) {
             String unproven = state.next() ? "tx >= '" + state.getString(1) + "'" : "false";
-            String lost = plans.stream().map(plan -> " or " + plan.condition()).collect(Collectors.joining());
+            String lost = conditions.stream().map(" or "::concat).collect(Collectors.joining());
             return "select %s, %s as unproven from outbox where %s%s order by seq"
                     .formatted(OutboxRow.COLUMNS, unproven, unproven, lost);
         }

@@ -33,7 +33,7 @@ final class CloudEvents {
         return "/paysaga/" + service;
     }
 
-    ProducerRecord<byte[], byte[]> record(OutboxRow row) {
+    ProducerRecord<byte[], byte[]> record(OutboxRow row, Map<String, String> additionalHeaders) {
         byte @Nullable [] key =
                 row.aggregateId() == null ? null : row.aggregateId().getBytes(UTF_8);
         var headers = new RecordHeaders();
@@ -46,6 +46,7 @@ final class CloudEvents {
         }
         headers.add(SPEC_VERSION);
         addCustomHeaders(row.headers(), headers);
+        additionalHeaders.forEach((name, value) -> headers.add(header(name, value)));
         return new ProducerRecord<>(row.topic(), null, key, row.payload(), headers);
     }
 

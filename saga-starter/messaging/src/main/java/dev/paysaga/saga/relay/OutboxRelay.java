@@ -201,8 +201,8 @@ public final class OutboxRelay implements SmartLifecycle {
                 // that it is due.
                 while (!stopped()) {
                     // A follower has a producer, too, so that it can send at once when it takes over.
-                    try (var publisher = new Publisher(
-                            kafka, cloudEvents, topics, resends, traces, metrics.published(), metrics.refused())) {
+                    try (var publisher =
+                            new Publisher(kafka, cloudEvents, topics, new SendResults(resends, traces, metrics))) {
                         if (awaitLeadership(connection, lock, publication)) {
                             lead(connection, lock, publication, publisher);
                         }

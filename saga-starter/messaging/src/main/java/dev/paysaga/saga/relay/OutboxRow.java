@@ -30,6 +30,10 @@ record OutboxRow(
     /** The columns that {@link #read} expects, in its order. */
     static final String COLUMNS = "id, aggregate_id, event_type, topic, payload, headers, created_at";
 
+    boolean isComplete() {
+        return payload != null && payload.length > 0 && topic != null && !topic.isBlank();
+    }
+
     /** From the stream, as Debezium has decoded it. */
     static OutboxRow of(ReplicationMessage message) {
         Map<String, @Nullable Object> values = new HashMap<>();

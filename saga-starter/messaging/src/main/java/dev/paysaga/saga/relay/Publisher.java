@@ -1,36 +1,20 @@
 package dev.paysaga.saga.relay;
 
-import dev.paysaga.saga.relay.internal.Resends;
-import dev.paysaga.saga.trace.Spans;
-import dev.paysaga.saga.trace.TraceSpan;
-import dev.paysaga.saga.trace.Traces;
-import dev.paysaga.wire.CloudEventHeaders;
-import io.micrometer.core.instrument.Counter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The relay's Kafka producer. It waits for Kafka without a limit and keeps the order of each key. After an error that cannot be retried
  * it sends nothing more, and the relay starts again from the watermark with a new producer.
  */
 final class Publisher implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
 
     /** An outage of Kafka must not end the relay, however long it takes. */
     private static final int UNLIMITED = Integer.MAX_VALUE;
@@ -40,81 +24,32 @@ final class Publisher implements AutoCloseable {
 
     private final CloudEvents cloudEvents;
     private final ProducedTopics topics;
-    private final Resends resends;
-    private final Traces traces;
-    private final Counter published;
-    private final Counter refused;
+    private final SendResults results;
     private final KafkaProducer<byte[], byte[]> producer;
-    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    Publisher(
-            Map<String, Object> kafka,
-            CloudEvents cloudEvents,
-            ProducedTopics topics,
-            Resends resends,
-            Traces traces,
-            Counter published,
-            Counter refused) {
+    Publisher(Map<String, Object> kafka, CloudEvents cloudEvents, ProducedTopics topics, SendResults results) {
         this.cloudEvents = cloudEvents;
         this.topics = topics;
-        this.resends = resends;
-        this.traces = traces;
-        this.published = published;
-        this.refused = refused;
+        this.results = results;
         this.producer = new KafkaProducer<>(settings(kafka), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     /**
-     * Sends a row without waiting for the acknowledgement. A row without payload or topic is skipped with an error in the log, so that
-     * it does not block all others.
+     * Sends a row without waiting for the acknowledgement. An incomplete row is skipped, so that it does not block all others.
      *
      * @throws KafkaException if the producer is closed or broken
      * @throws IllegalStateException if Kafka refused an earlier row
      */
     void send(OutboxRow row, Map<String, String> headers) {
-        throwFailure();
-        if (row.payload() == null
-                || row.payload().length == 0
-                || row.topic() == null
-                || row.topic().isBlank()) {
-            refused.increment();
-            LOG.error("ALARM: outbox row {} has no payload or no topic and was not sent", row.id());
+        results.throwFailure();
+        if (!row.isComplete()) {
+            results.skipped(row);
             return;
         }
         topics.awaitCreated(row.topic(), closed);
-        ProducerRecord<byte[], byte[]> record = cloudEvents.record(row);
-        headers.forEach((name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
-        TraceSpan span = span(row, record);
-        producer.send(record, (metadata, e) -> {
-            if (e != null) {
-                span.fail(e.getClass().getSimpleName());
-                failure.compareAndSet(null, e);
-            } else if (resends.acknowledged(metadata)) {
-                published.increment();
-            } else {
-                failure.compareAndSet(null, new KafkaException("it was acknowledged with the old offset " + metadata));
-            }
-            span.end();
-        });
-    }
-
-    /** Starts when the row was written, so that it shows the time in the outbox. */
-    private TraceSpan span(OutboxRow row, ProducerRecord<byte[], byte[]> record) {
-        Header parent = traces.isOn() ? record.headers().lastHeader(CloudEventHeaders.TRACEPARENT) : null;
-        if (parent == null) {
-            return TraceSpan.NONE;
-        }
-        return traces.start(
-                        Spans.Kind.PRODUCER,
-                        "send " + row.eventType(),
-                        new String(parent.value(), StandardCharsets.UTF_8),
-                        Objects.requireNonNullElse(row.aggregateId(), ""),
-                        Instant.parse(row.time()))
-                .tag("messaging.system", "kafka")
-                .tag("messaging.operation.type", "send")
-                .tag("messaging.destination.name", row.topic())
-                .tag("messaging.message.id", row.id());
+        ProducerRecord<byte[], byte[]> record = cloudEvents.record(row, headers);
+        producer.send(record, results.callback(row, record));
     }
 
     /**
@@ -124,7 +59,7 @@ final class Publisher implements AutoCloseable {
      */
     void awaitAcknowledgements() {
         producer.flush();
-        throwFailure();
+        results.throwFailure();
     }
 
     /** Ends at once. The next leader sends again what is not acknowledged. */
@@ -136,13 +71,6 @@ final class Publisher implements AutoCloseable {
 
     boolean isClosed() {
         return closed.getCount() == 0;
-    }
-
-    private void throwFailure() {
-        @Nullable Exception refusal = failure.get();
-        if (refusal != null) {
-            throw new IllegalStateException("Kafka refused an event: " + refusal.getMessage(), refusal);
-        }
     }
 
     /** What the relay needs, also where the application sets something else for its producers. */

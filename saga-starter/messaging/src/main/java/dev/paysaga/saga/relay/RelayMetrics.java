@@ -42,12 +42,12 @@ final class RelayMetrics {
                 .register(meters);
     }
 
-    Counter published() {
-        return published;
+    void published() {
+        published.increment();
     }
 
-    Counter refused() {
-        return refused;
+    void refused() {
+        refused.increment();
     }
 
     void healed(long rows) {

@@ -4,7 +4,6 @@ import static dev.paysaga.saga.relay.RelayFixture.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.paysaga.saga.relay.internal.Resends;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
@@ -106,7 +105,7 @@ final class RelayFixture implements AutoCloseable {
                 new CloudEvents("test"),
                 new RelayMetrics(meters),
                 new ProducedTopics(produces, kafka),
-                Resends.NONE,
+                new NothingLost(),
                 Traces.OFF);
         relays.add(relay);
         return relay;

@@ -1,29 +1,36 @@
 package dev.paysaga.saga.relay.internal;
 
-import dev.paysaga.saga.repair.internal.ResendPlan;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
 
-/** What the relay needs to know about repairs: it sends further rows with its back-fill. */
+/** Adds the rows that Kafka has lost to the relay's back-fill. */
 public interface Resends {
 
-    Resends NONE = new Resends() {};
-
     /** Whether the term should end, so that the next one begins with a resend. */
-    default boolean isDue() {
-        return false;
-    }
+    boolean isDue();
 
-    /** To be called by each back-fill. */
-    default List<ResendPlan> begin() {
-        return List.of();
-    }
-
-    /** Kafka has acknowledged all rows. */
-    default void done(ResendPlan plan) {}
+    /** To be called by each back-fill, even if no resend is due. */
+    Plan begin();
 
     /** To be called for each record of the relay. Returns false if Kafka has dropped it despite the acknowledgement. */
-    default boolean acknowledged(RecordMetadata stored) {
-        return true;
+    boolean acknowledged(RecordMetadata stored);
+
+    /** Accompanies one back-fill. */
+    interface Plan {
+
+        /** SQL conditions on the table {@code outbox}. Each lost row meets one of them. */
+        List<String> conditions();
+
+        /** Whether a row that meets a condition must be sent. */
+        boolean includes(String topic, @Nullable String key);
+
+        /** To be called for each row that the back-fill sends, lost or not. Returns its additional headers. */
+        Map<String, String> add(String topic, Instant created);
+
+        /** Kafka has acknowledged all rows. */
+        void done();
     }
 }

@@ -14,13 +14,13 @@ import dev.paysaga.wire.internal.TopicState;
 import dev.paysaga.wire.internal.TopicStates;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -50,7 +50,7 @@ public final class LostTopics implements Resends, AutoCloseable {
     /** The ends that the producer has seen. A deposed leader reports lower ones to an admin client. */
     private final Map<TopicPartition, Long> acknowledged = new ConcurrentHashMap<>();
 
-    private volatile List<ResendPlan> running = List.of();
+    private volatile Map<String, ResendPlan.Topic> running = Map.of();
     private volatile long nextCheck = System.nanoTime();
     private long nextCheckpoint = System.nanoTime();
     private volatile long lastWatermark = -1;
@@ -157,8 +157,8 @@ public final class LostTopics implements Resends, AutoCloseable {
     }
 
     @Override
-    public List<ResendPlan> begin() {
-        var plans = new ArrayList<ResendPlan>();
+    public Plan begin() {
+        var lost = new HashMap<String, ResendPlan.Topic>();
         topics.forEach((name, topic) -> {
             if (topic.due() instanceof Job job) {
                 if (!(states.read(List.of(name)).get(name) instanceof TopicState before && before.hasAllOffsets())) {
@@ -168,37 +168,35 @@ public final class LostTopics implements Resends, AutoCloseable {
                         ownPartitioner || before.partitions() != job.found().partitions();
                 Scope scope =
                         keysMove ? new Scope(job.scope().fromTx(), job.scope().until(), null) : job.scope();
-                plans.add(new ResendPlan(
-                        name, scope, before, ConnectionPool.COMPENSATION.call(() -> RunningTime.read(table.jdbc()))));
+                RunningTime time = ConnectionPool.COMPENSATION.call(() -> RunningTime.read(table.jdbc()));
+                lost.put(name, new ResendPlan.Topic(name, scope, before, time, new AtomicReference<>()));
                 acknowledged
                         .keySet()
                         .removeIf(at -> scope.equals(Scope.ALL) && at.topic().equals(name));
             }
         });
-        running = plans;
-        return plans;
+        running = lost;
+        return new ResendPlan(lost, this::done);
     }
 
     /** A new cluster hands out producer ids again, so it can take a batch for a repetition of an earlier producer's, and drop it. */
     @Override
     public boolean acknowledged(RecordMetadata stored) {
         acknowledged.put(new TopicPartition(stored.topic(), stored.partition()), stored.offset() + 1);
-        return running.stream()
-                .noneMatch(plan -> plan.topic.equals(stored.topic())
-                        && stored.offset() < plan.before.ends().getOrDefault(stored.partition(), 0L));
+        return !(running.get(stored.topic()) instanceof ResendPlan.Topic lost)
+                || stored.offset() >= lost.before().ends().getOrDefault(stored.partition(), 0L);
     }
 
-    @Override
-    public void done(ResendPlan plan) {
-        running = List.of();
-        if (topics.get(plan.topic) instanceof PublishedTopic topic && topic.due() instanceof Job job) {
+    private void done(ResendPlan.Topic lost) {
+        running = Map.of();
+        if (topics.get(lost.name()) instanceof PublishedTopic topic && topic.due() instanceof Job job) {
             ConnectionPool.COMPENSATION.run(() -> {
-                table.lowerCheckpoints(plan.topic, plan.scope.fromTx());
-                table.repaired(plan.topic, plan.scope.equals(Scope.ALL) ? plan.before : job.found());
-                Instant complete = table.completeSince(plan.time.start(retention));
-                topics.put(
-                        plan.topic,
-                        topic.sent(new Resend(source, plan.before.id(), plan.before.ends(), complete, plan.oldest)));
+                table.lowerCheckpoints(lost.name(), lost.scope().fromTx());
+                table.repaired(lost.name(), lost.scope().equals(Scope.ALL) ? lost.before() : job.found());
+                Instant complete = table.completeSince(lost.time().start(retention));
+                TopicState before = lost.before();
+                Instant oldest = lost.oldest().get();
+                topics.put(lost.name(), topic.sent(new Resend(source, before.id(), before.ends(), complete, oldest)));
             });
         }
         lastWatermark = -1;
