@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * One attempt to process some events in the caller's transaction. For each event it decides whether the participant reacts to
- * it or it is parked.
+ * One attempt to process some events in the caller's transaction. A duplicate is dropped. The participant reacts to each other
+ * event, unless it has to be parked.
  *
  * @param <W> the state that the events may touch ({@link Participant})
  */
@@ -126,19 +126,17 @@ final class EventBatch<W> {
     }
 
     /**
-     * Decides about those events that are not in the inbox yet, in their order.
+     * Drops the events that are in the inbox already, and decides about the others in their order.
      *
      * @param trip is sent for reading; afterwards it has the changes, and is to be sent
      */
     private void insertAndDecide(Collection<InboxRecord> records, Pending<List<Queue>> waiting, RoundTrip trip) {
-        Pending<List<UUID>> insertion = inbox.insert(records, trip);
+        Pending<List<InboxRecord>> withoutDuplicates = inbox.insertNew(records, trip);
         List<ReceivedEvent> readable = reactive(records);
         Supplier<W> loaded = readable.isEmpty() ? null : participant.load(readable, trip);
         trip.send();
         blocked.addAll(waiting.get());
-        var inserted = new HashSet<>(insertion.get());
-        decideAll(
-                records.stream().filter(event -> inserted.contains(event.id())).toList(), loaded, trip);
+        decideAll(withoutDuplicates.get(), loaded, trip);
     }
 
     /**

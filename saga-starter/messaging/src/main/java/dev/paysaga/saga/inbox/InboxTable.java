@@ -6,13 +6,18 @@ import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The table {@code inbox}: the ids of the events that have taken effect in this service. */
-final class InboxTable {
+record InboxTable(JdbcOperations jdbc, String consumer) {
 
+    /**
+     * Returns only the ids that were new. {@code require_recovered} raises an error until the service has checked that a restarted or
+     * restored database lacks none of its published events.
+     */
     private static final String INSERT = """
             insert into inbox (consumer, event_id, topic)
             select ?, e.id, e.topic from unnest(?::uuid[], ?::text[]) e(id, topic)
@@ -23,33 +28,29 @@ final class InboxTable {
 
     private static final String DELETE = "delete from inbox where consumer = ? and event_id = any(?::uuid[])";
 
-    private final JdbcOperations jdbc;
-    private final String consumer;
-
-    InboxTable(JdbcOperations jdbc, String consumer) {
-        this.jdbc = jdbc;
-        this.consumer = consumer;
-    }
-
     /**
-     * Inserts these events when this round trip is sent, sorted by id so that replicas with the same events cannot deadlock.
+     * Inserts the events' ids when this round trip is sent, sorted so that replicas with the same events cannot deadlock.
      *
      * @param events each id once
-     * @return the ids of those that were not in the inbox
+     * @return the events in their order, without the duplicates: those whose id was in the inbox already
      */
-    Pending<List<UUID>> insert(Collection<InboxRecord> events, RoundTrip trip) {
+    Pending<List<InboxRecord>> insertNew(Collection<InboxRecord> events, RoundTrip trip) {
         List<InboxRecord> sorted =
                 events.stream().sorted(Comparator.comparing(InboxRecord::id)).toList();
-        return trip.list(
+        Pending<List<UUID>> inserted = trip.list(
                 (row, number) -> row.getObject(1, UUID.class),
                 INSERT,
                 consumer,
                 column(sorted, UUID[]::new, InboxRecord::id),
                 column(sorted, String[]::new, InboxRecord::topic));
+        return () -> {
+            var newIds = new HashSet<>(inserted.get());
+            return events.stream().filter(event -> newIds.contains(event.id())).toList();
+        };
     }
 
     void insert(Collection<InboxRecord> events) {
-        new RoundTrip(jdbc).write(trip -> insert(events, trip));
+        new RoundTrip(jdbc).write(trip -> insertNew(events, trip));
     }
 
     void delete(Collection<UUID> events) {
