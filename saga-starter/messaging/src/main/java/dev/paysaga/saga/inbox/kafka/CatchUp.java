@@ -2,10 +2,10 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.PollPosition;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
-import dev.paysaga.saga.repair.internal.GroupWatch;
 import dev.paysaga.wire.internal.MergedRecords;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ record CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> 
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
     /** @param readAgain counts events */
-    record Group(GroupWatch watch, LanePositions positions, LongConsumer readAgain) {}
+    record Group(Set<String> topics, Gaps.Watch watch, LanePositions positions, LongConsumer readAgain) {}
 
     /**
      * Returns when the database has the effects of all events that the groups have passed. Can be called again after a failure.
@@ -121,8 +121,7 @@ record CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> 
     private static List<Step> steps(Group lane, Map<TopicPartition, Position> starts, Map<TopicPartition, Long> next) {
         var steps = new ArrayList<Step>();
         starts.forEach((partition, start) -> {
-            if (next.get(partition) instanceof Long reached
-                    && lane.watch().positions().consumes(partition.topic())) {
+            if (next.get(partition) instanceof Long reached && lane.topics().contains(partition.topic())) {
                 steps.add(new Step(partition, start.generation(), 0, reached));
             }
         });
@@ -135,11 +134,10 @@ record CatchUp(InboxProcessor processor, List<Group> lanes, Map<String, Object> 
      * @param starts the offsets of the database are added to it
      */
     private Map<TopicPartition, Long> passed(Group lane, Target target, Map<TopicPartition, Position> starts) {
-        lane.watch().inspect();
-        var known = new HashMap<>(lane.watch().positions().known());
+        lane.watch().prepare();
+        var known = new HashMap<>(lane.watch().known());
         known.values().removeIf(Position::held);
-        known.entrySet()
-                .removeIf(at -> at.getValue().next() >= lane.watch().positions().end(at.getKey()));
+        known.entrySet().removeIf(at -> at.getValue().next() >= lane.watch().end(at.getKey()));
         if (known.isEmpty()) {
             return Map.of();
         }

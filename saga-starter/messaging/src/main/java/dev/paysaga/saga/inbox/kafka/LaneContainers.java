@@ -5,9 +5,8 @@ import dev.paysaga.saga.batching.Pacer;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.Participant;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.LaneContainer;
-import dev.paysaga.saga.repair.internal.GapWatch;
-import dev.paysaga.saga.repair.internal.GroupWatch;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -78,7 +77,7 @@ record LaneContainers(
             Participant<?> participant,
             InboxProcessor processor,
             CompensationLimit limit,
-            GapWatch gaps,
+            Gaps gaps,
             JdbcOperations jdbc,
             Runnable databaseReplaced,
             Map<String, Object> consumerSettings,
@@ -90,18 +89,13 @@ record LaneContainers(
             Set<String> ofLane = participant.topics().getOrDefault(lane, Set.of());
             topics.addAll(ofLane);
             if (!ofLane.isEmpty()) {
-                GroupWatch watch = gaps.add(
+                Gaps.Watch watch = gaps.watch(
                         group(properties, lane), ofLane, records -> lane.run(() -> processor.process(records)), null);
                 var positions = new LanePositions(jdbc, group(properties, lane));
                 Counter readAgain = readAgain(lane, meters);
                 var progress = new LaneProgress(
-                        lane,
-                        watch.positions(),
-                        positions,
-                        BUSY_COMPARISON_INTERVAL,
-                        databaseReplaced,
-                        readAgain::increment);
-                groups.add(new CatchUp.Group(watch, positions, readAgain::increment));
+                        lane, watch, positions, BUSY_COMPARISON_INTERVAL, databaseReplaced, readAgain::increment);
+                groups.add(new CatchUp.Group(ofLane, watch, positions, readAgain::increment));
                 int maxPollRecords = properties.consumer().maxPollRecords();
                 int maxPoll = lane == Lane.COMPENSATION ? limit.limitPoll(maxPollRecords) : maxPollRecords;
                 var listener = new LaneListener(lane, processor, limit, progress, watch, new Pacer(maxPoll));

@@ -5,8 +5,8 @@ import dev.paysaga.saga.inbox.DatabaseBehind;
 import dev.paysaga.saga.inbox.FailureClassifier;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
-import dev.paysaga.saga.repair.internal.GroupWatch;
 import dev.paysaga.wire.internal.MetadataUpdates;
 import java.time.Duration;
 import java.util.Collection;
@@ -33,7 +33,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     private final InboxProcessor processor;
     private final CompensationLimit limit;
     private final LaneProgress progress;
-    private final GroupWatch watch;
+    private final Gaps.Watch watch;
     private final Pacer pacer;
     final MetadataUpdates metadata = new MetadataUpdates();
 
@@ -56,7 +56,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
             InboxProcessor processor,
             CompensationLimit limit,
             LaneProgress progress,
-            GroupWatch watch,
+            Gaps.Watch watch,
             Pacer pacer) {
         this.watch = watch;
         this.lane = lane;
@@ -102,7 +102,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     }
 
     private void process(InboxProcessor inbox, List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
-        metadata.ifUnchecked(() -> lane.run(watch.positions()::inspectIfRecreated));
+        metadata.ifUnchecked(() -> lane.run(watch::inspectIfRecreated));
         List<Step> steps = progress.steps(poll);
         lane.run(() -> inbox.process(watch.withoutRepeats(poll), beforeWork, progress.position(steps)));
         progress.processed(steps);

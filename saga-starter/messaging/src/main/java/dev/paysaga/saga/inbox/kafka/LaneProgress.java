@@ -4,9 +4,9 @@ import dev.paysaga.saga.AfterCommit;
 import dev.paysaga.saga.inbox.DatabaseBehind;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.PollPosition;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
-import dev.paysaga.saga.repair.internal.GroupPositions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     private static final Logger log = LoggerFactory.getLogger(LaneProgress.class);
 
     private final Lane lane;
-    private final GroupPositions group;
+    private final Gaps.Watch group;
     private final LanePositions positions;
     private final Placement placement;
     private final Duration comparisonInterval;
@@ -72,7 +72,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
      */
     LaneProgress(
             Lane lane,
-            GroupPositions group,
+            Gaps.Watch group,
             LanePositions positions,
             Duration comparisonInterval,
             Runnable databaseReplaced,

@@ -3,8 +3,8 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Participant;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.recovery.ConsumedLog;
-import dev.paysaga.saga.repair.internal.GapWatch;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ record LaneRecovery(
         Participant<?> participant,
         InboxProcessor processor,
         JdbcOperations jdbc,
-        GapWatch gaps,
+        Gaps gaps,
         @Nullable CatchUp catchUp)
         implements ConsumedLog {
 

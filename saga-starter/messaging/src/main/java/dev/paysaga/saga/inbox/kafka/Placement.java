@@ -1,9 +1,9 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.inbox.kafka.LaneListener.Failure;
-import dev.paysaga.saga.repair.internal.GroupPositions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class Placement {
 
     private static final Logger log = LoggerFactory.getLogger(Placement.class);
 
-    private final GroupPositions positions;
+    private final Gaps.Watch positions;
 
     /** The generation of the position that each placed partition reads on from. */
     private final Map<TopicPartition, Long> generations = new ConcurrentHashMap<>();
@@ -45,7 +45,7 @@ final class Placement {
     private final Map<TopicPartition, Failure> waiting = new ConcurrentHashMap<>();
     private final Set<TopicPartition> newlyAssigned = ConcurrentHashMap.newKeySet();
 
-    Placement(GroupPositions positions) {
+    Placement(Gaps.Watch positions) {
         this.positions = positions;
     }
 

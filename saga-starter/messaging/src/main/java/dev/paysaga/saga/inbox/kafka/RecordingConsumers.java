@@ -3,8 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.DatabaseBehind;
 import dev.paysaga.saga.inbox.Lane;
-import dev.paysaga.saga.repair.internal.GapWatch;
-import dev.paysaga.saga.repair.internal.GroupWatch;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -25,11 +24,11 @@ public final class RecordingConsumers {
 
     private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(5);
 
-    private final GapWatch gaps;
+    private final Gaps gaps;
     private final JdbcOperations jdbc;
     private final SagaProperties.Consumer backOff;
 
-    RecordingConsumers(GapWatch gaps, JdbcOperations jdbc, SagaProperties.Consumer backOff) {
+    RecordingConsumers(Gaps gaps, JdbcOperations jdbc, SagaProperties.Consumer backOff) {
         this.gaps = gaps;
         this.jdbc = jdbc;
         this.backOff = backOff;
@@ -52,14 +51,9 @@ public final class RecordingConsumers {
                 Objects.requireNonNull(properties.getMessageListener(), "the message listener");
         Set<String> topics = Set.of(Objects.requireNonNull(properties.getTopics(), "the topics"));
 
-        GroupWatch watch = gaps.add(group, topics, listener::onMessage, topicReplaced);
+        Gaps.Watch watch = gaps.watch(group, topics, listener::onMessage, topicReplaced);
         var progress = new LaneProgress(
-                Lane.FORWARD,
-                watch.positions(),
-                new LanePositions(jdbc, group),
-                COMPARISON_INTERVAL,
-                () -> {},
-                events -> {});
+                Lane.FORWARD, watch, new LanePositions(jdbc, group), COMPARISON_INTERVAL, () -> {}, events -> {});
         properties.setMessageListener((BatchMessageListener<byte[], byte[]>) poll -> {
             listener.onMessage(poll);
             try {

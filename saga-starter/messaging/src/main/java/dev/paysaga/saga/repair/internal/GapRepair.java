@@ -77,7 +77,7 @@ final class GapRepair {
             if (messages != null) {
                 service.repairs.write(undecided.stream()
                         .filter(gap -> messages.stream().map(Message::request).noneMatch(gap.request()::equals))
-                        .flatMap(gap -> gap.requestOf(positions.group()).stream())
+                        .flatMap(gap -> gap.requestOf(positions.group).stream())
                         .toList());
             }
             requestsFail = false;
@@ -122,7 +122,7 @@ final class GapRepair {
             if (positions.gaps.change(gap, step.gap()) && step.outcome() instanceof Outcome outcome) {
                 next.forEach((partition, offset) -> positions.changes.set(partition, offset, null));
                 if (acts || outcome != Outcome.NO_OUTBOX) {
-                    service.reports.report(positions.group(), gap, outcome, responses);
+                    service.reports.report(positions.group, gap, outcome, responses);
                 }
             }
         });

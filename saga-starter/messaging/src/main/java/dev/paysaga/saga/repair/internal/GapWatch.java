@@ -4,6 +4,7 @@ import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.datasource.ConnectionPool;
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
@@ -32,7 +33,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Watches all consumer groups of a service for events that Kafka has lost, and holds what their repairs share. */
-public final class GapWatch {
+public final class GapWatch implements Gaps {
 
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SETTINGS_INTERVAL = Duration.ofHours(1);
@@ -86,13 +87,8 @@ public final class GapWatch {
                 .register(context.getBeanProvider(MeterRegistry.class).getIfAvailable(SimpleMeterRegistry::new));
     }
 
-    /**
-     * Watches a group.
-     *
-     * @param processing takes records without storing a position, and may get them twice
-     * @param topicReplaced for a group that keeps copies of events, without an inbox; null for a lane
-     */
-    public GroupWatch add(
+    @Override
+    public Watch watch(
             String group,
             Set<String> topics,
             Consumer<List<ConsumerRecord<byte[], byte[]>>> processing,
@@ -104,7 +100,7 @@ public final class GapWatch {
         return watch;
     }
 
-    /** A group's next offsets, except those that Kafka's present records do not belong to. Its consumers may be disabled. */
+    @Override
     public Map<TopicPartition, Long> validOffsets(String group, Set<String> topics) {
         return new GroupPositions(group, topics, topic -> {}, this).validOffsets();
     }

@@ -34,12 +34,12 @@ import org.springframework.transaction.support.TransactionOperations;
  * Keeps the stored positions of a consumer group true to its topics. Each partition gets a position with the topic's id. A position that
  * no longer fits opens a {@link Gap}, and its partition is held until {@link GapRepair} releases it.
  */
-public final class GroupPositions {
+final class GroupPositions {
 
     private static final Logger log = LoggerFactory.getLogger(GroupPositions.class);
 
-    private final String group;
-    private final Set<String> topics;
+    final String group;
+    final Set<String> topics;
     private final Consumer<String> topicReplaced;
     private final TopicStates states;
     private final TransactionOperations transaction;
@@ -48,8 +48,8 @@ public final class GroupPositions {
 
     private final Map<TopicPartition, Refusal> refusals = new ConcurrentHashMap<>();
     private final Object reading = new Object();
-    private volatile Map<TopicPartition, Position> known = Map.of();
-    private volatile List<End> ends = List.of();
+    volatile Map<TopicPartition, Position> known = Map.of();
+    volatile List<End> ends = List.of();
 
     /** @param topicReplaced called when a topic begins to use its offsets again, in the transaction that notes it */
     GroupPositions(String group, Set<String> topics, Consumer<String> topicReplaced, GapWatch service) {
@@ -62,34 +62,7 @@ public final class GroupPositions {
         this.gaps = new GapTable(service.jdbc, group);
     }
 
-    String group() {
-        return group;
-    }
-
-    public boolean consumes(String topic) {
-        return topics.contains(topic);
-    }
-
-    /** As of the last {@link #read}. */
-    public Map<TopicPartition, Position> known() {
-        return known;
-    }
-
-    /** As of the last {@link #inspect}. */
-    List<End> ends() {
-        return ends;
-    }
-
-    /** As of the last {@link #inspect}; {@link Long#MAX_VALUE} if it is unknown. */
-    public long end(TopicPartition partition) {
-        return ends.stream()
-                .filter(end -> end.partition().equals(partition))
-                .mapToLong(End::offset)
-                .findAny()
-                .orElse(Long.MAX_VALUE);
-    }
-
-    public Map<TopicPartition, Position> read() {
+    Map<TopicPartition, Position> read() {
         synchronized (reading) {
             Map<TopicPartition, Position> stored = changes.stored();
             stored.keySet().removeIf(partition -> !topics.contains(partition.topic()));
@@ -98,8 +71,7 @@ public final class GroupPositions {
         }
     }
 
-    /** Compares the positions with the broker, and returns them as they are afterwards. */
-    public synchronized Map<TopicPartition, Position> inspect() {
+    synchronized Map<TopicPartition, Position> inspect() {
         var refused = Map.copyOf(refusals);
         Map<TopicPartition, Position> before = read();
         Map<String, TopicState> present = states.read(topics);
@@ -119,18 +91,7 @@ public final class GroupPositions {
         return changed ? inspect() : before;
     }
 
-    /** Opens a gap at once if a topic has a new id, so that the database refuses the polls from it. */
-    public void inspectIfRecreated() {
-        Map<String, TopicState> present = states.ids(topics);
-        if (known.entrySet().stream()
-                .anyMatch(at -> present.get(at.getKey().topic()) instanceof TopicState topic
-                        && topic.differsFrom(at.getValue().topicId()))) {
-            inspect();
-        }
-    }
-
-    /** Kafka has refused a fetch at this offset; {@link Long#MAX_VALUE} if it has found that the log diverges. */
-    public void refused(TopicPartition partition, long generation, long offset) {
+    void refused(TopicPartition partition, long generation, long offset) {
         refusals.put(partition, new Refusal(generation, offset));
     }
 

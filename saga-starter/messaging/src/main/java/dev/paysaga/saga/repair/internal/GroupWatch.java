@@ -1,18 +1,22 @@
 package dev.paysaga.saga.repair.internal;
 
+import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.internal.Position;
 import dev.paysaga.saga.outbox.internal.RunningTime;
 import dev.paysaga.saga.repair.internal.PositionChanges.End;
 import dev.paysaga.wire.internal.MergedRecords;
+import dev.paysaga.wire.internal.TopicState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** The periodic work for one consumer group: it looks for gaps, repairs them, and notes up to when the group has read everything. */
-public final class GroupWatch {
+final class GroupWatch implements Gaps.Watch {
 
     private static final Duration SAMPLE_INTERVAL = Duration.ofMinutes(1);
 
@@ -38,15 +42,46 @@ public final class GroupWatch {
         this.service = service;
     }
 
-    public GroupPositions positions() {
-        return positions;
+    @Override
+    public Map<TopicPartition, Position> known() {
+        return positions.known;
     }
 
-    public boolean hasHeldPartitions() {
-        return positions.known().values().stream().anyMatch(Position::held);
+    @Override
+    public Map<TopicPartition, Position> read() {
+        return positions.read();
     }
 
-    /** Leaves out the {@link ForgottenRepeats}. */
+    @Override
+    public Map<TopicPartition, Position> inspect() {
+        return positions.inspect();
+    }
+
+    @Override
+    public void inspectIfRecreated() {
+        Map<String, TopicState> present = service.states.ids(positions.topics);
+        if (known().entrySet().stream()
+                .anyMatch(at -> present.get(at.getKey().topic()) instanceof TopicState topic
+                        && topic.differsFrom(at.getValue().topicId()))) {
+            inspect();
+        }
+    }
+
+    @Override
+    public long end(TopicPartition partition) {
+        return positions.ends.stream()
+                .filter(end -> end.partition().equals(partition))
+                .mapToLong(End::offset)
+                .findAny()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void refused(TopicPartition partition, long generation, long offset) {
+        positions.refused(partition, generation, offset);
+    }
+
+    @Override
     public List<ConsumerRecord<byte[], byte[]>> withoutRepeats(List<ConsumerRecord<byte[], byte[]>> records) {
         if (records.stream().anyMatch(record -> record.headers().lastHeader(Resend.RESENT) != null)) {
             service.activity.delays();
@@ -54,8 +89,8 @@ public final class GroupWatch {
         return repeats.removeFrom(records);
     }
 
-    /** Must have succeeded once before records are processed. */
-    public synchronized void inspect() {
+    @Override
+    public synchronized void prepare() {
         Sample before = sample;
         boolean sampling = before == null || System.nanoTime() - before.nanos() > SAMPLE_INTERVAL.toNanos();
         RunningTime time = before == null || sampling ? RunningTime.read(service.jdbc) : before.time();
@@ -63,8 +98,7 @@ public final class GroupWatch {
         if (before == null) {
             // The group's first fetch may come only after a truncated log has grown back.
             inspected.forEach((partition, at) -> {
-                if (at.next() > positions.end(partition)
-                        && MergedRecords.isRefused(service.kafka, partition, at.next())) {
+                if (at.next() > end(partition) && MergedRecords.isRefused(service.kafka, partition, at.next())) {
                     positions.refused(partition, at.generation(), at.next());
                     positions.inspect();
                 }
@@ -75,7 +109,7 @@ public final class GroupWatch {
             if (before != null) {
                 positions.changes.readUpTo(before.time().now(), before.ends());
             }
-            sample = new Sample(time, System.nanoTime(), positions.ends());
+            sample = new Sample(time, System.nanoTime(), positions.ends);
         }
 
         Instant inboxSince = time.start(service.saga.inbox().retention());
@@ -85,7 +119,7 @@ public final class GroupWatch {
     /** To be called by one thread. */
     void inspectAndRepair() {
         try {
-            inspect();
+            prepare();
         } catch (RuntimeException e) {
             repair.restartTimeouts();
             throw e;
