@@ -48,6 +48,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
@@ -82,6 +83,9 @@ final class ArchitectureTest {
     private static final String RELAY = "dev.paysaga.saga.relay..";
     private static final String REPAIR = "dev.paysaga.saga.repair..";
     private static final String EVENTS = "dev.paysaga.events..";
+
+    private static final DescribedPredicate<JavaClass> CONFIGURATIONS =
+            describe("configuration classes", type -> type.isMetaAnnotatedWith(Configuration.class));
 
     @ArchTest
     static final ArchRule services_do_not_use_each_other = slices().assignedFrom(new ByService())
@@ -334,7 +338,16 @@ final class ArchitectureTest {
     static final ArchRule packages_of_the_starter_have_no_cycles = slices().matching("dev.paysaga.saga.(*)..")
             .should()
             .beFreeOfCycles()
+            .ignoreDependency(CONFIGURATIONS, resideInAPackage(REPAIR))
             .because("each package can be understood without the packages that use it");
+
+    @ArchTest
+    static final ArchRule only_configuration_classes_use_the_repair = noClasses()
+            .that(are(not(CONFIGURATIONS).and(not(resideInAPackage(REPAIR)))))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(REPAIR)
+            .because("the relay and the inbox can be read without it: it implements their Resends and Gaps");
 
     @ArchTest
     static final ArchRule class_names_have_no_meaningless_suffix = noClasses()
