@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.trace.TraceSpan;
+import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.wire.ConfluentWire;
@@ -93,6 +95,20 @@ final class OutboxIT {
                         .query(String.class)
                         .single())
                 .isEqualTo(TRACE);
+    }
+
+    @Test
+    void an_event_without_any_trace_continues_the_latest_one_of_its_key() {
+        var template = new JdbcTemplate(dataSource());
+        var traces = new Traces((kind, name, parent, key, start) -> TraceSpan.NONE, template);
+        var traced = new Outbox("test", template, new Things(), wire, () -> null, traces);
+        transaction.executeWithoutResult(status -> {
+            traced.append(new Announcement(CAUSE, List.of(new ThingHappened("a")), TRACE));
+            traced.append(Announcement.of(EventIds.next(1), List.of(new ThingHappened("a"), new ThingHappened("b"))));
+        });
+
+        assertThat(template.queryForList("select headers ->> 'traceparent' from outbox order by seq", String.class))
+                .containsExactly(TRACE, TRACE, null);
     }
 
     @Test
