@@ -45,6 +45,10 @@ class FailedRefundsTest {
     static final PaymentWorld SHOP_AND_CONSOLE = PAID.refunds(3).and(PROMPT, UNEQUAL_RETURNS, RELEASED_SHOP, STATING);
     static final PaymentWorld GUIDE_AND_CONSOLE = PAID.refunds(2).and(PROMPT, UNEQUAL_RETURNS, GUIDE_SHOP, CONSOLE);
 
+    /** With three refunds, it has more states than the explorer can number. */
+    private static final PaymentWorld GUIDE_AND_DASHBOARD =
+            PAID.and(PROMPT, UNEQUAL_RETURNS, GUIDE_SHOP, DASHBOARD_REFUND, DASHBOARD_RETURNS);
+
     static Stream<PaymentWorld> worlds() {
         return Stream.of(
                 SECOND_ITEM,
@@ -71,7 +75,7 @@ class FailedRefundsTest {
                 SHOP_AND_CONSOLE,
                 three.and(UNEQUAL_RETURNS, RELEASED_SHOP, OPERATOR),
                 three.and(EQUAL_RETURNS, GUIDE_SHOP, CONSOLE),
-                three.and(UNEQUAL_RETURNS, GUIDE_SHOP, DASHBOARD_REFUND, DASHBOARD_RETURNS),
+                GUIDE_AND_DASHBOARD.refunds(2),
                 three.and(EQUAL_RETURNS, STATING, DASHBOARD_REFUND, DASHBOARD_RETURNS),
                 three.and(EQUAL_RETURNS, RELEASED_SHOP, DASHBOARD_REFUND),
                 three.and(EQUAL_RETURNS, COPYING_SHOP, OPERATOR),
@@ -125,13 +129,15 @@ class FailedRefundsTest {
     static Stream<PaymentWorld> largeWorlds() {
         PaymentWorld staff =
                 PAID.refunds(5).and(OPERATOR, CONSOLE, DASHBOARD_REFUND, PENDING_IN_DASHBOARD, FAILING_REFUNDS);
-        return Stream.of(staff.and(RELEASED_SHOP, COPYING_SHOP, STATING), staff.and(GUIDE_SHOP))
+        Stream<PaymentWorld> everyone = Stream.of(
+                        staff.and(RELEASED_SHOP, COPYING_SHOP, STATING), staff.and(GUIDE_SHOP))
                 .flatMap(world ->
                         Stream.of(UNEQUAL_RETURNS, EQUAL_RETURNS, ALL_RETURNED).map(world::and))
                 .flatMap(world -> Stream.of(
                         world.and(PROMPT, ODD_RETRIES),
                         world.providerFaults(2).and(PROMPT),
                         world.providerFaults(1).redelivered(1).and(DISPUTE, RESTORE)));
+        return Stream.concat(Stream.of(GUIDE_AND_DASHBOARD.refunds(3)), everyone);
     }
 
     @ParameterizedTest
