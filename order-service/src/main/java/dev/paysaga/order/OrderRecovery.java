@@ -188,6 +188,7 @@ final class OrderRecovery implements StateRecovery {
      * @return how many orders changed, without those that were just restored
      */
     private int follow(LockedOrders orders, Map<UUID, List<PublishedEvent>> events, Set<UUID> placed) {
+        var reports = new ArrayList<Runnable>();
         for (Order locked : orders.all()) {
             RestoredOrder<PublishedEvent> restored =
                     RestoredOrder.of(locked, events.getOrDefault(locked.orderId(), List.of()), PublishedEvent::body);
@@ -202,9 +203,10 @@ final class OrderRecovery implements StateRecovery {
                     EventIds.derive(locked.orderId(), OrderService.SERVICE, "Recovery", 0),
                     RECOVERY,
                     new Decision(restored.order(), restored.unpublished()));
-            restored.contradictions().forEach(event -> report(event, restored.order()));
+            restored.contradictions().forEach(event -> reports.add(() -> report(event, restored.order())));
         }
         writer.saveRecovered(orders);
+        reports.forEach(Runnable::run);
         return (int) orders.changes().stream()
                 .filter(change -> !placed.contains(change.before().orderId()))
                 .count();
