@@ -92,6 +92,9 @@ final class PostGroups<C, R> {
 
     StoredResponse stored(ResponseEntity<?> response) {
         var headers = new HashMap<>(response.getHeaders().toSingleValueMap());
+        if (!response.hasBody()) {
+            return new StoredResponse(response.getStatusCode().value(), headers, new byte[0]);
+        }
         headers.put(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
         byte[] body = response.getBody() instanceof byte[] bytes ? bytes : json.writeValueAsBytes(response.getBody());
         return new StoredResponse(response.getStatusCode().value(), headers, body);
