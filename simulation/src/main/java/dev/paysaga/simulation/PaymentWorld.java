@@ -119,8 +119,10 @@ public record PaymentWorld(int orders, long units, long wallet, int refunds, Set
         CONSOLE,
         /** Two programs can refund one return twice, so this one is the only program of its world. */
         GUIDE_SHOP,
-        /** With PROMPT: the dashboard also makes an item's first refund, and any number of retries. */
+        /** With PROMPT: the dashboard also makes an item's first refund. */
         DASHBOARD_RETURNS,
+        /** The dashboard also retries a refund if it has made one before. */
+        DASHBOARD_AGAIN,
         /** A retry can be for a part of an item, or for both items. */
         ODD_RETRIES,
         /** Refunds succeed at once, and can fail later. That takes fewer states than FAILING_REFUNDS. */

@@ -168,8 +168,10 @@ final class ProviderRole {
 
     private void dashboard(String name, RefundStatus status) {
         if (Returns.of(world) instanceof Returns returns) {
-            boolean always = world.has(Option.DASHBOARD_RETURNS);
-            for (Meant item : always ? List.of(returns.first(), returns.second()) : List.<Meant>of()) {
+            boolean again = world.has(Option.DASHBOARD_AGAIN);
+            for (Meant item : world.has(Option.DASHBOARD_RETURNS)
+                    ? List.of(returns.first(), returns.second())
+                    : List.<Meant>of()) {
                 add(
                         name + " the return " + item.item(),
                         OUTSIDE,
@@ -181,7 +183,7 @@ final class ProviderRole {
                         Meant.number(name, parts),
                         OUTSIDE,
                         0,
-                        move -> move.retryInDashboard(parts, status, world.refunds(), always));
+                        move -> move.retryInDashboard(parts, status, world.refunds(), again));
             }
         } else if (world.has(Option.CLAIM)) {
             add(name + " 1", OUTSIDE, 0, move -> move.refundClaimInDashboard(status, world.attempts()));

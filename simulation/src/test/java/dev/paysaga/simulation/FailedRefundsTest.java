@@ -4,6 +4,7 @@ import static dev.paysaga.simulation.PaymentWorld.Option.ALL_RETURNED;
 import static dev.paysaga.simulation.PaymentWorld.Option.CLAIM;
 import static dev.paysaga.simulation.PaymentWorld.Option.CONSOLE;
 import static dev.paysaga.simulation.PaymentWorld.Option.COPYING_SHOP;
+import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_AGAIN;
 import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_REFUND;
 import static dev.paysaga.simulation.PaymentWorld.Option.DASHBOARD_RETURNS;
 import static dev.paysaga.simulation.PaymentWorld.Option.DISPUTE;
@@ -46,8 +47,8 @@ class FailedRefundsTest {
     static final PaymentWorld GUIDE_AND_CONSOLE = PAID.refunds(2).and(PROMPT, UNEQUAL_RETURNS, GUIDE_SHOP, CONSOLE);
 
     /** With three refunds, it has more states than the explorer can number. */
-    private static final PaymentWorld GUIDE_AND_DASHBOARD =
-            PAID.and(PROMPT, UNEQUAL_RETURNS, GUIDE_SHOP, DASHBOARD_REFUND, DASHBOARD_RETURNS);
+    private static final PaymentWorld BUSY_DASHBOARD =
+            PAID.and(PROMPT, DASHBOARD_REFUND, DASHBOARD_RETURNS, DASHBOARD_AGAIN);
 
     static Stream<PaymentWorld> worlds() {
         return Stream.of(
@@ -75,7 +76,7 @@ class FailedRefundsTest {
                 SHOP_AND_CONSOLE,
                 three.and(UNEQUAL_RETURNS, RELEASED_SHOP, OPERATOR),
                 three.and(EQUAL_RETURNS, GUIDE_SHOP, CONSOLE),
-                GUIDE_AND_DASHBOARD.refunds(2),
+                BUSY_DASHBOARD.refunds(2).and(UNEQUAL_RETURNS, GUIDE_SHOP),
                 three.and(EQUAL_RETURNS, STATING, DASHBOARD_REFUND, DASHBOARD_RETURNS),
                 three.and(EQUAL_RETURNS, RELEASED_SHOP, DASHBOARD_REFUND),
                 three.and(EQUAL_RETURNS, COPYING_SHOP, OPERATOR),
@@ -96,9 +97,8 @@ class FailedRefundsTest {
 
     @Test
     void another_duplicate_is_reported_although_staff_had_accepted_one_that_failed() {
-        var replay = Replay.of(PAID.refunds(3)
-                .and(PROMPT, EQUAL_RETURNS, STATING, DASHBOARD_REFUND, DASHBOARD_RETURNS)
-                .choreography());
+        var replay =
+                Replay.of(BUSY_DASHBOARD.refunds(3).and(EQUAL_RETURNS, STATING).choreography());
 
         replay.play("""
                 client places the order
@@ -137,7 +137,11 @@ class FailedRefundsTest {
                         world.and(PROMPT, ODD_RETRIES),
                         world.providerFaults(2).and(PROMPT),
                         world.providerFaults(1).redelivered(1).and(DISPUTE, RESTORE)));
-        return Stream.concat(Stream.of(GUIDE_AND_DASHBOARD.refunds(3)), everyone);
+        return Stream.concat(
+                Stream.of(
+                        BUSY_DASHBOARD.refunds(3).and(UNEQUAL_RETURNS, GUIDE_SHOP),
+                        BUSY_DASHBOARD.refunds(3).and(EQUAL_RETURNS, STATING)),
+                everyone);
     }
 
     @ParameterizedTest
