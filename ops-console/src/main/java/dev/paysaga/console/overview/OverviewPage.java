@@ -8,6 +8,8 @@ import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.differences.DifferenceStore;
 import dev.paysaga.console.keys.ApiKeyItem;
+import dev.paysaga.console.page.Cursor;
+import dev.paysaga.console.page.MergedList;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Text;
 import dev.paysaga.console.provider.ProviderPage.Attention;
@@ -85,14 +87,20 @@ public class OverviewPage {
      */
     public record Waiting(String what, String count, String money, String address) {}
 
+    /** @param number of the order that its key names; null if there is none */
+    public record Parked(
+            String service, ParkedEventItem event, @Nullable String number) {}
+
     /**
      * What the page shows.
      *
+     * @param parked the first few
      * @param figures null if account-service is unavailable
      * @param guest null if none has run lately
      */
     public record Content(
             List<Waiting> waiting,
+            List<Parked> parked,
             Providers providers,
             @Nullable DailyFigures figures,
             String zone,
@@ -185,7 +193,33 @@ public class OverviewPage {
         Providers cards = Objects.requireNonNullElse(value(providers, missing), new Providers(List.of(), List.of()));
         return pages.show(
                 "overview",
-                new Content(waiting, cards, value(figures, missing), zone, latest(), missing, guests.guest()));
+                new Content(
+                        waiting,
+                        firstParked(parkedEvents.join()),
+                        cards,
+                        value(figures, missing),
+                        zone,
+                        latest(),
+                        missing,
+                        guests.guest()));
+    }
+
+    private List<Parked> firstParked(List<Reply<ParkedEventItem.Page>> replies) {
+        return MergedList.parkedEvents(replies, Cursor.parse(null)).rows().stream()
+                .limit(LATEST)
+                .map(row ->
+                        new Parked(row.service(), row.item(), number(row.item().key())))
+                .toList();
+    }
+
+    /** The key of a request has the merchant before the order's id. */
+    private @Nullable String number(String key) {
+        try {
+            UUID orderId = UUID.fromString(key.substring(key.lastIndexOf('/') + 1));
+            return orders.find(orderId).map(SeenOrder::outTradeNo).orElse(null);
+        } catch (IllegalArgumentException noOrderId) {
+            return null;
+        }
     }
 
     /** No reply if the console does not know the service. */

@@ -102,7 +102,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     /**
      * The list.
      *
-     * @param sums money of the rows shown, by currency, as text
+     * @param sums money of the open rows shown, by currency, as text
      * @param next cursor of the next page; null if this is the last one
      */
     public record ListContent(
@@ -169,7 +169,10 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                         filter,
                         services.services(),
                         merged.rows(),
-                        sums(merged.rows().stream().map(Row::item).toList()),
+                        sums(merged.rows().stream()
+                                .map(Row::item)
+                                .filter(WorkOrderItem::isOpen)
+                                .toList()),
                         merged.next(),
                         merged.missing()));
     }

@@ -104,9 +104,10 @@ class GuestIT extends PagesServer {
         assertThat(page("/system")).containsSubsequence("<tr id=\"" + NAME, "Healthy", "?service=" + NAME);
         String workOrder = "/work-orders/" + NAME + "/" + ITEM;
         String parked = "/parked-events/" + NAME + "/" + ITEM;
+        assertThat(page("/")).containsSubsequence(NAME + " could not handle", parked);
         assertThat(page("/work-orders")).contains(workOrder).doesNotContain(MARKUP);
         assertThat(page("/orders/" + ORDER)).contains(workOrder, parked);
-        for (String path : List.of("/parked-events", "/orders/" + ORDER, workOrder, parked)) {
+        for (String path : List.of("/", "/parked-events", "/orders/" + ORDER, workOrder, parked)) {
             assertThat(page(path)).as(path).contains(AS_TEXT).doesNotContain(MARKUP);
         }
 
