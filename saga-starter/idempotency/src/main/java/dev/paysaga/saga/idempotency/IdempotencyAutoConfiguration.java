@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.EntityManager;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -138,6 +139,7 @@ public class IdempotencyAutoConfiguration {
     }
 
     @Bean
+    @SuppressWarnings("deprecation")
     IdempotentPost idempotentPost(
             IdempotencyProperties properties,
             RequestProperties requests,
@@ -146,7 +148,8 @@ public class IdempotencyAutoConfiguration {
             ObjectProvider<KeyOwner> owner,
             KeyStore keys,
             SagaDatabase database,
-            ObjectProvider<SharedCommit<?, ?>> grouped,
+            ObjectProvider<SharedCommit<?, ?>> shared,
+            ObjectProvider<GroupedPost<?>> grouped,
             PlatformTransactionManager transactions,
             Execution execution,
             ObjectProvider<ProblemWriter> problems,
@@ -169,7 +172,8 @@ public class IdempotencyAutoConfiguration {
         MeterRegistry meters = registry.getIfAvailable(SimpleMeterRegistry::new);
         var transaction = new TransactionTemplate(transactions);
         // Only the starter's reader authorizes a request without its controller.
-        List<PostGroups<?, ?>> groups = grouped.stream()
+        List<PostGroups<?, ?>> groups = Stream.<SharedCommit<?, ?>>concat(
+                        shared.stream(), grouped.stream().map(post -> new GroupedPostRoute<>(post.path(), post)))
                 .filter(route -> !standalone)
                 .<PostGroups<?, ?>>map(
                         route -> new PostGroups<>(route, keys, database.jdbc(), transaction, json.getObject(), meters))

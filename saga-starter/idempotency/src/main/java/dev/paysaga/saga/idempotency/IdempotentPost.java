@@ -79,7 +79,6 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         Keyed keyed;
@@ -102,7 +101,7 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
                 groups.stream().filter(each -> each.covers(request)).findFirst().orElse(null);
         if (group == null) {
             claim(keyed, synchronous, buffered, chain);
-        } else if (!(group.route() instanceof GroupedPost)) {
+        } else if (!(group.route() instanceof GroupedPostRoute)) {
             new UnclaimedRequest<>(this, problems, group, keyed, synchronous, buffered).passTo(chain);
         } else if (!sendCommitted(group.commitWithoutController(keyed), response)) {
             claim(keyed, synchronous, buffered, chain);

@@ -83,7 +83,7 @@ final class PostGroups<C, R> {
     Optional<StoredResponse> commitWithoutController(Keyed keyed) {
         Optional<C> request;
         try {
-            request = ((GroupedPost<C>) route).read(keyed.body());
+            request = ((GroupedPostRoute<C>) route).post().read(keyed.body());
         } catch (RuntimeException invalid) { // the controller names the cause
             return Optional.empty();
         }
