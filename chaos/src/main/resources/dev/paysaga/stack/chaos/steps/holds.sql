@@ -11,7 +11,11 @@ create table chaos_steps.orders (
 
 create table chaos_steps.delayed (like outbox, of_order int not null);
 
-create table chaos_steps.reached (id int primary key, tx xid8 not null default pg_current_xact_id());
+-- As in the outbox.
+create function chaos_steps.tx() returns xid8 language sql set search_path from current
+    as 'select (pg_current_xact_id()::text::bigint + distance)::text::xid8 from relay_state';
+
+create table chaos_steps.reached (id int primary key, tx xid8 not null default chaos_steps.tx());
 
 -- The beginning of the run, so that its events are found by an index.
 insert into chaos_steps.reached values (0);

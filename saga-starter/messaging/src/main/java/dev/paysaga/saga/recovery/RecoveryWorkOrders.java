@@ -51,20 +51,28 @@ public final class RecoveryWorkOrders {
                 "update backup_restores set reported = true where not reported returning notice",
                 (row, number) -> row.getString(1));
         if (notices.isEmpty()) {
-            requestsLost(since);
+            requestsLost(
+                    since,
+                    " If the copy was made after the service had stopped, as in a planned upgrade or move, nothing is"
+                            + " lost, and you can simply close it.");
         } else if (notices.getLast() instanceof String notice) {
             open(EventIds.named(since.toEpochMilli(), notice), notice);
         }
     }
 
     void requestsLost(Instant since) {
+        requestsLost(since, "");
+    }
+
+    private void requestsLost(Instant since, String exception) {
         open(
                 EventIds.named(since.toEpochMilli(), service + "/" + REQUESTS_LOST),
                 "The database of " + service
                         + " was replaced by a copy that may be older. Published events were restored, but requests"
                         + " accepted after " + since.truncatedTo(ChronoUnit.SECONDS)
                         + " that published no event may be lost."
-                        + " Have clients send them again with their original numbers, then close this work order with WRITE_OFF.");
+                        + " Have clients send them again with their original numbers, then close this work order with WRITE_OFF."
+                        + exception);
     }
 
     private void open(UUID id, String detail) {

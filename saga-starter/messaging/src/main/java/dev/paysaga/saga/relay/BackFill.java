@@ -9,17 +9,17 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends, by query, every outbox row that may not have been relayed: those of transactions at or above the watermark. This one path
  * covers every way in which the stream can miss rows: a slot that was dropped, recreated, advanced or lost, or created after them.
  *
- * <p>It also sends the rows that Kafka has lost ({@link Resends}).
+ * <p>It also sends the rows that Kafka has lost ({@link Resends}). If it is interrupted, the next one continues it ({@link BackFillProgress}).
  *
  * <p>The order of {@code seq} is the order of commits for the rows of one aggregate. They are inserted while its row is locked, so the
  * second transaction draws its numbers after the first has committed. All rows come from one snapshot, and a snapshot that shows a row
@@ -27,7 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackFill {
 
-    private static final int FETCH_SIZE = 500;
+    /** Rows after which the progress is stored. Kafka has acknowledged them all, because this is a multiple of the fetch size. */
+    private static final int PROGRESS_EVERY = 20 * RowsInOrder.FETCH_SIZE;
+
+    private static final String BOUNDS = """
+            select watermark::text::bigint, pg_snapshot_xmin(pg_current_snapshot())::text::bigint + distance from relay_state
+            """;
 
     private static final Duration STANDBYS_CHECKED_EVERY = Duration.ofMillis(100);
 
@@ -37,13 +42,17 @@ final class BackFill {
     private static final int REMEMBERED_IDS = 200_000;
 
     private final RelayDatabase database;
+    private final Connection state;
     private final Publisher publisher;
     private final ReaderWait waiting;
     private final Resends resends;
     private final Set<String> sent = new HashSet<>();
     private @Nullable Snapshot before;
+    private long rows;
 
-    BackFill(RelayDatabase database, Publisher publisher, ReaderWait waiting, Resends resends) {
+    /** @param state a connection of the application's role, which can store the progress */
+    BackFill(RelayDatabase database, Connection state, Publisher publisher, ReaderWait waiting, Resends resends) {
+        this.state = state;
         this.resends = resends;
         this.database = database;
         this.publisher = publisher;
@@ -58,46 +67,60 @@ final class BackFill {
      * @throws SQLException if the database fails
      */
     long run() throws SQLException {
-        Resends.Plan lost = resends.begin();
-        long rows = 0;
-        try (Connection connection = database.connect("relay back-fill");
-                Statement sql = connection.createStatement()) {
-            before = Snapshot.current(connection);
-            String query = query(sql, lost.conditions());
-            // The driver uses the fetch size only inside a transaction.
+        BackFillProgress interrupted = BackFillProgress.read(state);
+        Resends.Plan lost = resends.begin(interrupted == null ? null : interrupted.plan());
+        if (interrupted != null && !lost.continues()) {
+            BackFillProgress.clear(state);
+            interrupted = null;
+        }
+        try (Connection connection = database.connect("relay back-fill")) {
             connection.setAutoCommit(false);
-            sql.setFetchSize(FETCH_SIZE);
-            try (ResultSet result = sql.executeQuery(query)) {
-                awaitStandbys();
-                waiting.begin(ReaderWait.KAFKA);
-                while (result.next()) {
-                    OutboxRow row = OutboxRow.read(result);
-                    if (!result.getBoolean("unproven") && !lost.includes(row.topic(), row.aggregateId())) {
-                        continue;
-                    }
-                    publisher.send(row, lost.add(row.topic(), Instant.parse(row.time())));
-                    if (sent.size() < REMEMBERED_IDS) {
-                        sent.add(row.id());
-                    }
-                    if (++rows % FETCH_SIZE == 0) {
-                        publisher.awaitAcknowledgements();
-                    }
-                }
-            }
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            before = Snapshot.current(connection);
+            awaitStandbys();
+            waiting.begin(ReaderWait.DATABASE);
+            send(connection, lost, interrupted);
         }
         publisher.awaitAcknowledgements();
         lost.done();
+        if (interrupted != null || rows >= PROGRESS_EVERY) {
+            BackFillProgress.clear(state);
+        }
         return rows;
     }
 
-    /** The watermark is a literal: with a subquery, the planner expects a third of all rows, and scans the whole outbox. */
-    private static String query(Statement sql, List<String> conditions) throws SQLException {
-        try (ResultSet state = sql.executeQuery("select watermark from relay_state")) {
-            String unproven = state.next() ? "tx >= '" + state.getString(1) + "'" : "false";
-            String lost = conditions.stream().map(" or "::concat).collect(Collectors.joining());
-            return "select %s, %s as unproven from outbox where %s%s order by seq"
-                    .formatted(OutboxRow.COLUMNS, unproven, unproven, lost);
+    private void send(Connection connection, Resends.Plan lost, @Nullable BackFillProgress interrupted)
+            throws SQLException {
+        long watermark;
+        long oldestRunning;
+        try (Statement sql = connection.createStatement();
+                ResultSet row = sql.executeQuery(BOUNDS)) {
+            watermark = row.next() ? row.getLong(1) : Long.MAX_VALUE;
+            oldestRunning = row.getRow() > 0 ? row.getLong(2) : 0;
         }
+        // The watermark is a literal: with a subquery, the planner expects a third of all rows, and scans the whole
+        // outbox.
+        String condition = Stream.concat(Stream.of("tx >= '" + watermark + "'"), lost.conditions().stream())
+                .collect(Collectors.joining(" or ", "(", ")"));
+        if (interrupted != null) {
+            condition += " and " + interrupted.remainingRows();
+        }
+        RowsInOrder.read(connection, condition, (row, seq, tx) -> {
+            if (tx < watermark && !lost.includes(row.topic(), row.aggregateId())) {
+                return;
+            }
+            waiting.begin(ReaderWait.KAFKA);
+            publisher.send(row, lost.add(row.topic(), Instant.parse(row.time())));
+            if (sent.size() < REMEMBERED_IDS) {
+                sent.add(row.id());
+            }
+            if (++rows % RowsInOrder.FETCH_SIZE == 0) {
+                publisher.awaitAcknowledgements();
+            }
+            if (rows % PROGRESS_EVERY == 0 && (interrupted == null || seq > interrupted.seq())) {
+                new BackFillProgress(seq, oldestRunning, lost.description()).store(state, watermark);
+            }
+        });
     }
 
     /** Waits until a failover cannot lose a row of the query's snapshot. For the stream, the server does this. */

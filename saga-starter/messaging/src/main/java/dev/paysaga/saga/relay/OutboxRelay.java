@@ -280,8 +280,8 @@ public final class OutboxRelay implements SmartLifecycle {
             var term = new RelayTerm(
                     id,
                     publisher,
-                    new RestoredDatabase(ownerHere),
-                    new BackFill(here, publisher, waiting, resends),
+                    new MovedDatabase(ownerHere, resends),
+                    new BackFill(here, stateConnection, publisher, waiting, resends),
                     new CommitVisibility(stateConnection),
                     new Watermark(stateConnection, publication),
                     lag,

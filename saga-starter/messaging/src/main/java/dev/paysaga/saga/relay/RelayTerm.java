@@ -38,7 +38,7 @@ final class RelayTerm {
 
     private final String id;
     private final Publisher publisher;
-    private final RestoredDatabase restored;
+    private final MovedDatabase moved;
     private final BackFill backFill;
     private final CommitVisibility visibility;
     private final Watermark watermark;
@@ -63,7 +63,7 @@ final class RelayTerm {
     RelayTerm(
             String id,
             Publisher publisher,
-            RestoredDatabase restored,
+            MovedDatabase moved,
             BackFill backFill,
             CommitVisibility visibility,
             Watermark watermark,
@@ -73,7 +73,7 @@ final class RelayTerm {
             Duration untilNextMark) {
         this.id = id;
         this.publisher = publisher;
-        this.restored = restored;
+        this.moved = moved;
         this.backFill = backFill;
         this.visibility = visibility;
         this.watermark = watermark;
@@ -175,7 +175,7 @@ final class RelayTerm {
             return;
         }
         waiting.begin(ReaderWait.DATABASE);
-        restored.resetImpossibleWatermark();
+        moved.adopt();
         long rows = backFill.run();
         if (rows > 0) {
             LOG.info("Sent {} outbox rows by query, because the stream may miss them", rows);

@@ -13,13 +13,15 @@ import java.sql.SQLException;
  * and Kafka has acknowledged everything before it, each of those transactions has been relayed, and the id becomes the watermark. Row
  * ids and times could not prove this, because transactions do not commit in their order.
  *
+ * <p>In a {@link MovedDatabase}, the watermark and the outbox's transaction ids have a distance added.
+ *
  * <p>Marks also move the slot while the outbox is idle and other databases write to the same server.
  */
 final class Watermark {
 
     private static final String RAISE = """
-            update relay_state set watermark = greatest(watermark, ?::xid8), updated_at = now() where id = 1
-            returning exists (select from outbox where tx >= ?::xid8)
+            update relay_state set watermark = greatest(watermark, (? + distance)::text::xid8), updated_at = now() where id = 1
+            returning (select max(tx) from outbox) >= (? + distance)::text::xid8
             """;
 
     /** Prefix of the marks among the logical messages of the write-ahead log. */
@@ -85,9 +87,8 @@ final class Watermark {
             return;
         }
         try (PreparedStatement raise = connection.prepareStatement(RAISE)) {
-            String xmin = Long.toUnsignedString(mark.xmin());
-            raise.setString(1, xmin);
-            raise.setString(2, xmin);
+            raise.setLong(1, mark.xmin());
+            raise.setLong(2, mark.xmin());
             try (ResultSet row = raise.executeQuery()) {
                 if (!row.next()) {
                     throw new IllegalStateException(

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a relay run without the repair. */
-final class NothingLost implements Resends, Resends.Plan {
+class NothingLost implements Resends, Resends.Plan {
 
     @Override
     public boolean isDue() {
@@ -16,8 +16,23 @@ final class NothingLost implements Resends, Resends.Plan {
     }
 
     @Override
-    public Plan begin() {
+    public Plan begin(@Nullable String interrupted) {
         return this;
+    }
+
+    @Override
+    public List<String> watchedTopics() {
+        return List.of();
+    }
+
+    @Override
+    public boolean continues() {
+        return true;
+    }
+
+    @Override
+    public String description() {
+        return "";
     }
 
     @Override

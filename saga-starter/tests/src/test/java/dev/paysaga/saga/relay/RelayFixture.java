@@ -4,6 +4,7 @@ import static dev.paysaga.saga.relay.RelayFixture.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.paysaga.saga.relay.internal.Resends;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
@@ -33,6 +34,7 @@ final class RelayFixture implements AutoCloseable {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final List<OutboxRelay> relays = new ArrayList<>();
     Duration streamTimeout = Duration.ofSeconds(30);
+    Resends resends = new NothingLost();
 
     RelayFixture() {
         this(PostgresServer.shared(), KafkaBroker.shared());
@@ -105,7 +107,7 @@ final class RelayFixture implements AutoCloseable {
                 new CloudEvents("test"),
                 new RelayMetrics(meters),
                 new ProducedTopics(produces, kafka),
-                new NothingLost(),
+                resends,
                 Traces.OFF);
         relays.add(relay);
         return relay;

@@ -14,16 +14,18 @@ import dev.paysaga.wire.internal.TopicState;
 import dev.paysaga.wire.internal.TopicStates;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
@@ -50,7 +52,9 @@ public final class LostTopics implements Resends, AutoCloseable {
     /** The ends that the producer has seen. A deposed leader reports lower ones to an admin client. */
     private final Map<TopicPartition, Long> acknowledged = new ConcurrentHashMap<>();
 
-    private volatile Map<String, ResendPlan.Topic> running = Map.of();
+    /** The topics of the running resend, as they were before it. */
+    private volatile Map<String, TopicState> running = Map.of();
+
     private volatile long nextCheck = System.nanoTime();
     private long nextCheckpoint = System.nanoTime();
     private volatile long lastWatermark = -1;
@@ -157,48 +161,74 @@ public final class LostTopics implements Resends, AutoCloseable {
     }
 
     @Override
-    public Plan begin() {
-        var lost = new HashMap<String, ResendPlan.Topic>();
+    public List<String> watchedTopics() {
+        return ConnectionPool.COMPENSATION.call(table::checkedBeforeWatermark).stream()
+                .filter(topics::containsKey)
+                .toList();
+    }
+
+    /** An interrupted plan comes first: a new event between its parts could overtake the lost ones of its key. */
+    @Override
+    public Plan begin(@Nullable String interrupted) {
+        List<ResendPlan.Topic> earlier = interrupted == null ? null : ResendPlan.parse(interrupted);
+        boolean continues = earlier != null && earlier.stream().allMatch(this::canContinue);
+        List<ResendPlan.Topic> lost = earlier != null && continues ? earlier : due();
+        lost.forEach(topic -> topics.computeIfPresent(topic.name(), (name, known) -> known.sending(topic.job())));
+        running = lost.stream().collect(Collectors.toMap(ResendPlan.Topic::name, ResendPlan.Topic::before));
+        RunningTime time = lost.isEmpty()
+                ? new RunningTime(List.of(), Instant.now())
+                : ConnectionPool.COMPENSATION.call(() -> RunningTime.read(table.jdbc()));
+        return new ResendPlan(lost, continues, time, activity::delays, topic -> done(topic, time));
+    }
+
+    private boolean canContinue(ResendPlan.Topic lost) {
+        return topics.containsKey(lost.name()) && lost.canContinueIn(stateOf(lost.name()));
+    }
+
+    private List<ResendPlan.Topic> due() {
+        var lost = new ArrayList<ResendPlan.Topic>();
         topics.forEach((name, topic) -> {
             if (topic.due() instanceof Job job) {
-                if (!(states.read(List.of(name)).get(name) instanceof TopicState before && before.hasAllOffsets())) {
-                    throw new KafkaException("The topic " + name + " is missing, or has a partition without a leader");
-                }
+                TopicState before = stateOf(name);
                 boolean keysMove =
                         ownPartitioner || before.partitions() != job.found().partitions();
                 Scope scope =
                         keysMove ? new Scope(job.scope().fromTx(), job.scope().until(), null) : job.scope();
-                RunningTime time = ConnectionPool.COMPENSATION.call(() -> RunningTime.read(table.jdbc()));
-                lost.put(name, new ResendPlan.Topic(name, scope, before, time, new AtomicReference<>()));
+                lost.add(new ResendPlan.Topic(name, job, scope, before, null));
                 acknowledged
                         .keySet()
                         .removeIf(at -> scope.equals(Scope.ALL) && at.topic().equals(name));
             }
         });
-        running = lost;
-        return new ResendPlan(lost, this::done);
+        return lost;
+    }
+
+    private TopicState stateOf(String topic) {
+        if (states.read(List.of(topic)).get(topic) instanceof TopicState state && state.hasAllOffsets()) {
+            return state;
+        }
+        throw new KafkaException("The topic " + topic + " is missing, or has a partition without a leader");
     }
 
     /** A new cluster hands out producer ids again, so it can take a batch for a repetition of an earlier producer's, and drop it. */
     @Override
     public boolean acknowledged(RecordMetadata stored) {
         acknowledged.put(new TopicPartition(stored.topic(), stored.partition()), stored.offset() + 1);
-        return !(running.get(stored.topic()) instanceof ResendPlan.Topic lost)
-                || stored.offset() >= lost.before().ends().getOrDefault(stored.partition(), 0L);
+        return !(running.get(stored.topic()) instanceof TopicState before)
+                || stored.offset() >= before.ends().getOrDefault(stored.partition(), 0L);
     }
 
-    private void done(ResendPlan.Topic lost) {
+    private void done(ResendPlan.Topic lost, RunningTime time) {
         running = Map.of();
-        if (topics.get(lost.name()) instanceof PublishedTopic topic && topic.due() instanceof Job job) {
-            ConnectionPool.COMPENSATION.run(() -> {
-                table.lowerCheckpoints(lost.name(), lost.scope().fromTx());
-                table.repaired(lost.name(), lost.scope().equals(Scope.ALL) ? lost.before() : job.found());
-                Instant complete = table.completeSince(lost.time().start(retention));
-                TopicState before = lost.before();
-                Instant oldest = lost.oldest().get();
-                topics.put(lost.name(), topic.sent(new Resend(source, before.id(), before.ends(), complete, oldest)));
-            });
-        }
+        ConnectionPool.COMPENSATION.run(() -> {
+            table.lowerCheckpoints(lost.name(), lost.scope().fromTx());
+            table.repaired(
+                    lost.name(),
+                    lost.scope().equals(Scope.ALL) ? lost.before() : lost.job().found());
+            Resend resend = lost.resend(source, table.completeSince(time.start(retention)));
+            topics.computeIfPresent(
+                    lost.name(), (name, known) -> known.sending(lost.job()).sent(resend));
+        });
         lastWatermark = -1;
         nextCheck = System.nanoTime();
     }

@@ -57,6 +57,13 @@ record OutboxTopics(JdbcOperations jdbc) {
                 jdbc.queryForObject("select watermark::text::bigint from relay_state", Long.class));
     }
 
+    /** Topics that were checked before the watermark was last raised, and so not for the first time in a new Kafka. */
+    List<String> checkedBeforeWatermark() {
+        return jdbc.query(
+                "select distinct topic from outbox_checkpoints, relay_state where noted_at < updated_at",
+                (row, number) -> row.getString(1));
+    }
+
     List<Checkpoint> checkpoints(String topic, String topicId) {
         return jdbc.query(
                 "select noted_at, watermark::text::bigint, ends from outbox_checkpoints where topic = ? and topic_id = ? order by 1",

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The publisher's decisions about one topic. It is idle, or a resend is due. The state is in memory only: a loss is marked as repaired,
- * and a request is answered, after Kafka has acknowledged all rows, so the next leader repeats a resend that was interrupted.
+ * and a request is answered, after Kafka has acknowledged all rows, so the next leader continues or repeats an interrupted resend.
  *
  * @param job the resend that is due, or else the latest one
  * @param done null until Kafka has all rows of the job
@@ -67,6 +67,11 @@ record PublishedTopic(@Nullable Job job, @Nullable Resend done, int deletions, I
     @Nullable
     Job due() {
         return done == null ? job : null;
+    }
+
+    /** The job may be one of an earlier leader. */
+    PublishedTopic sending(Job begun) {
+        return new PublishedTopic(begun, null, deletions, deletedAt);
     }
 
     PublishedTopic sent(Resend resend) {

@@ -2,26 +2,88 @@ package dev.paysaga.saga.repair.internal;
 
 import dev.paysaga.saga.outbox.internal.RunningTime;
 import dev.paysaga.saga.relay.internal.Resends;
+import dev.paysaga.saga.repair.internal.PublishedTopic.Job;
 import dev.paysaga.wire.internal.TopicState;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Selects and marks the rows that one back-fill resends.
- *
- * @param resent is called for each topic when Kafka has all rows
- */
-record ResendPlan(Map<String, Topic> topics, Consumer<Topic> resent) implements Resends.Plan {
+/** Selects and marks the rows that one back-fill resends. It is used by the back-fill's thread only. */
+final class ResendPlan implements Resends.Plan {
 
-    /** @param oldest when the oldest of the rows sent so far was created */
+    /** A back-fill of more rows delays new events as a repair does, and so is reported as one. */
+    private static final int LONG_BACK_FILL = 1_000;
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    /**
+     * The resend of one topic. Its JSON is read by other releases, so components can only be added.
+     *
+     * @param before the topic before the first row was sent
+     * @param oldest when the oldest of the rows sent so far was created
+     */
     record Topic(
-            String name, Scope scope, TopicState before, RunningTime time, AtomicReference<@Nullable Instant> oldest) {}
+            String name,
+            Job job,
+            Scope scope,
+            TopicState before,
+            @Nullable Instant oldest) {
+
+        /** Whether a topic in this state still has the rows sent so far, and puts their keys into the same partitions. */
+        boolean canContinueIn(TopicState now) {
+            return now.partitions() == before.partitions()
+                    && resend("", Instant.EPOCH).isRetainedIn(now);
+        }
+
+        Resend resend(String source, Instant completeSince) {
+            return new Resend(source, before.id(), before.ends(), completeSince, oldest);
+        }
+    }
+
+    private final Map<String, Topic> topics = new HashMap<>();
+    private final boolean continues;
+    private final RunningTime time;
+    private final Runnable delays;
+    private final Consumer<Topic> resent;
+    private long rows;
+
+    /**
+     * @param delays is called repeatedly while the back-fill is long
+     * @param resent is called for each topic when Kafka has all rows
+     */
+    ResendPlan(List<Topic> topics, boolean continues, RunningTime time, Runnable delays, Consumer<Topic> resent) {
+        topics.forEach(topic -> this.topics.put(topic.name, topic));
+        this.continues = continues;
+        this.time = time;
+        this.delays = delays;
+        this.resent = resent;
+    }
+
+    /** The topics of a {@link #description}; null if it cannot be read. */
+    static @Nullable List<Topic> parse(String description) {
+        try {
+            return List.of(JSON.readValue(description, Topic[].class));
+        } catch (JacksonException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public String description() {
+        return JSON.writeValueAsString(topics.values());
+    }
+
+    @Override
+    public boolean continues() {
+        return continues;
+    }
 
     @Override
     public List<String> conditions() {
@@ -45,13 +107,20 @@ record ResendPlan(Map<String, Topic> topics, Consumer<Topic> resent) implements 
         return true;
     }
 
+    /** Consumers write notices while they work through rows with the header {@link Resend#RESENT}. */
     @Override
     public Map<String, String> add(String topic, Instant created) {
-        if (!(topics.get(topic) instanceof Topic lost)) {
-            return Map.of();
+        boolean isLong = ++rows > LONG_BACK_FILL;
+        if (isLong) {
+            delays.run();
         }
-        lost.oldest.updateAndGet(oldest -> oldest == null || created.isBefore(oldest) ? created : oldest);
-        return lost.time.sentBy(created) instanceof Instant sent
+        if (!(topics.get(topic) instanceof Topic lost)) {
+            return isLong ? Map.of(Resend.RESENT, "true") : Map.of();
+        }
+        if (lost.oldest == null || created.isBefore(lost.oldest)) {
+            topics.put(topic, new Topic(topic, lost.job, lost.scope, lost.before, created));
+        }
+        return time.sentBy(created) instanceof Instant sent
                 ? Map.of(Resend.RESENT, "true", Resend.FIRST_SENT_BY, sent.toString())
                 : Map.of(Resend.RESENT, "true");
     }
