@@ -80,6 +80,7 @@ final class ShortSession {
     private static boolean isSetByBroker(Map<String, Object> settings) {
         return GroupProtocol.CONSUMER
                 .name()
-                .equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)));
+                .equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG))
+                        .strip());
     }
 }
