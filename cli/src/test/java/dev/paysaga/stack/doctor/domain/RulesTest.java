@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.paysaga.stack.doctor.domain.Finding.Level;
 import dev.paysaga.stack.doctor.domain.ServiceRules.Backup;
 import dev.paysaga.stack.doctor.domain.ServiceRules.Slot;
+import dev.paysaga.wire.internal.TopicRetention;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -193,6 +194,20 @@ class RulesTest {
                 .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
                 .build()
                 .readTree(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            order.requests, 604800000, false, OK,      No topic
+            order.events,          -1, false, OK,      No topic
+            order.requests,        -1, false, WARNING, longer than the inbox
+            order.events,   604800000, true,  WARNING, unclean.leader.election.enable=false
+            """)
+    void topics_neither_lose_nor_repeat_events(String topic, long millis, boolean unclean, String level, String text) {
+        var settings =
+                new TopicRetention(topic, false, -1, millis, Duration.ofDays(7).toMillis(), unclean);
+
+        expect(ServiceRules.topics(List.of(settings), "order.requests"::equals), level, text);
     }
 
     private static void expect(Finding found, Level level, String text) {

@@ -3,6 +3,7 @@ package dev.paysaga.wire.internal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.TopicConfig;
@@ -12,17 +13,24 @@ import org.apache.kafka.common.config.TopicConfig;
  *
  * @param bytes for each partition; negative for no limit
  * @param millis negative for no limit
+ * @param segmentMillis the longest time for which Kafka appends to one segment
+ * @param uncleanElection whether a replica that lacks records can become the leader, after which the others drop them, too
  */
-public record TopicRetention(String topic, boolean compacted, long bytes, long millis) {
+public record TopicRetention(
+        String topic, boolean compacted, long bytes, long millis, long segmentMillis, boolean uncleanElection) {
 
     private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
 
-    static TopicRetention of(String topic, Config config) {
+    /** @param replicated whether a partition has several replicas; only asked if that matters */
+    static TopicRetention of(String topic, Config config, BooleanSupplier replicated) {
         return new TopicRetention(
                 topic,
                 value(config, TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_COMPACT),
                 Long.parseLong(value(config, TopicConfig.RETENTION_BYTES_CONFIG, "-1")),
-                Long.parseLong(value(config, TopicConfig.RETENTION_MS_CONFIG, "-1")));
+                Long.parseLong(value(config, TopicConfig.RETENTION_MS_CONFIG, "-1")),
+                Long.parseLong(value(config, TopicConfig.SEGMENT_MS_CONFIG, "0")),
+                Boolean.parseBoolean(value(config, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false"))
+                        && replicated.getAsBoolean());
     }
 
     private static String value(Config config, String name, String otherwise) {
@@ -30,9 +38,9 @@ public record TopicRetention(String topic, boolean compacted, long bytes, long m
         return entry == null || entry.value() == null ? otherwise : entry.value();
     }
 
-    /** Whether Kafka keeps every record of this age. */
+    /** Whether Kafka's own cleanup spares every record of this age. */
     public boolean keeps(Duration age) {
-        return problem(age).isEmpty();
+        return !compacted && bytes < 0 && !expiresWithin(age);
     }
 
     /** Why the topic can lose events that an outbox still has, with the command that corrects it. */
@@ -44,7 +52,7 @@ public record TopicRetention(String topic, boolean compacted, long bytes, long m
         if (bytes >= 0) {
             corrections.put("is limited to " + bytes + " bytes per partition", "retention.bytes=-1");
         }
-        if (millis >= 0 && millis <= outboxRetention.toMillis()) {
+        if (expiresWithin(outboxRetention)) {
             corrections.put(
                     "keeps records no longer than the outbox does (retention.ms=" + millis + ")",
                     "retention.ms="
@@ -52,12 +60,40 @@ public record TopicRetention(String topic, boolean compacted, long bytes, long m
                                     KAFKA_DEFAULT.toMillis(),
                                     outboxRetention.plusDays(1).toMillis()));
         }
+        if (uncleanElection) {
+            corrections.put("allows unclean leader election", "unclean.leader.election.enable=false");
+        }
         if (corrections.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of("The topic " + topic + " " + String.join(" and ", corrections.keySet())
-                + ", so Kafka can delete unread events. Run: kafka-configs.sh --bootstrap-server BROKER --alter --topic "
-                + topic
-                + " --add-config " + String.join(",", corrections.values()));
+                + ", so Kafka can lose unread events. Run: " + command(String.join(",", corrections.values())));
+    }
+
+    /**
+     * Why an open topic can have records that its consumer's inbox has forgotten, with the command that corrects it. Kafka deletes a
+     * segment when its last record expires, so the first one stays for up to {@code segment.ms} longer. Compaction also keeps records,
+     * but {@link #problem} reports that.
+     */
+    public Optional<String> outlastsInbox(Duration outboxRetention, Duration inboxRetention) {
+        if (millis >= 0 && millis <= inboxRetention.toMillis() - segmentMillis) {
+            return Optional.empty();
+        }
+
+        // The corrected topic must still keep its records longer than an outbox does.
+        long quarter = inboxRetention.minus(outboxRetention).toMillis() / 4;
+        String correction = "retention.ms=" + (outboxRetention.toMillis() + 2 * quarter) + ",segment.ms=" + quarter;
+        return Optional.of("The topic " + topic + " can keep records longer than the inbox does (retention.ms=" + millis
+                + ", segment.ms=" + segmentMillis + "), so a reset of its consumer's offsets can repeat old requests. "
+                + (millis < 0 ? "Run: " : "Raise saga.inbox.retention above their sum, or run: ")
+                + command(correction));
+    }
+
+    private boolean expiresWithin(Duration age) {
+        return millis >= 0 && millis <= age.toMillis();
+    }
+
+    private String command(String settings) {
+        return "kafka-configs.sh --bootstrap-server BROKER --alter --topic " + topic + " --add-config " + settings;
     }
 }

@@ -112,7 +112,8 @@ public final class TopicStates implements AutoCloseable {
                 .toList();
         admins.shared().describeConfigs(resources).values().forEach((topic, config) -> {
             try {
-                retentions.put(topic.name(), TopicRetention.of(topic.name(), await(config)));
+                retentions.put(
+                        topic.name(), TopicRetention.of(topic.name(), await(config), () -> isReplicated(topic.name())));
             } catch (UnknownTopicOrPartitionException | AuthorizationException | UnsupportedVersionException e) {
                 // Left out.
             }
@@ -144,6 +145,12 @@ public final class TopicStates implements AutoCloseable {
                     }
                 });
         return offsets;
+    }
+
+    private boolean isReplicated(String topic) {
+        return describe(List.of(topic)).values().stream()
+                .flatMap(described -> described.partitions().stream())
+                .anyMatch(partition -> partition.replicas().size() > 1);
     }
 
     private Map<String, TopicDescription> describe(Collection<String> topics) {
