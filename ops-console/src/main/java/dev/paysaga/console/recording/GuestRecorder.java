@@ -48,6 +48,7 @@ class GuestRecorder {
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
+        settings.putIfAbsent(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
         var properties = new ContainerProperties(withoutOwnTopics(Objects.requireNonNull(guest.topics()), repairs));
         properties.setGroupId("console-guest");
         properties.setAuthExceptionRetryInterval(RETRY);
