@@ -53,9 +53,11 @@
 
         <spring-boot.version>4.2.0</spring-boot.version>
         <kafka.version>4.4.0</kafka.version>
+        <postgresql.version>42.7.15</postgresql.version>
         <!-- Older versions that the starter supports, each with the Kafka clients that it manages. The first is the least. -->
         <spring-boot-4.0.version>4.0.0</spring-boot-4.0.version>
         <spring-boot-4.0.kafka.version>4.1.1</spring-boot-4.0.kafka.version>
+        <spring-boot-4.0.postgresql.version>42.7.8</spring-boot-4.0.postgresql.version>
         <spring-boot-4.1.version>4.1.3</spring-boot-4.1.version>
         <spring-boot-4.1.kafka.version>4.2.2</spring-boot-4.1.kafka.version>
         <debezium.version>3.7.1.Final</debezium.version>
@@ -298,7 +300,13 @@
                 <!-- The test libraries raise it to this version. A build without them must package the same one. -->
                 <groupId>commons-io</groupId>
                 <artifactId>commons-io</artifactId>
-                <version>2.21.0</version>
+                <version>2.22.0</version>
+            </dependency>
+            <dependency>
+                <!-- Newer than Spring Boot's. Remove this entry when Spring Boot has caught up. -->
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.guava</groupId>
@@ -313,7 +321,7 @@
             <dependency>
                 <groupId>org.checkerframework</groupId>
                 <artifactId>checker-qual</artifactId>
-                <version>3.55.1</version>
+                <version>4.4.0</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>
@@ -622,7 +630,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -1112,12 +1120,12 @@
                                     <path>
                                         <groupId>com.google.errorprone</groupId>
                                         <artifactId>error_prone_core</artifactId>
-                                        <version>2.52.0</version>
+                                        <version>2.53.0</version>
                                     </path>
                                     <path>
                                         <groupId>com.uber.nullaway</groupId>
                                         <artifactId>nullaway</artifactId>
-                                        <version>0.14.3</version>
+                                        <version>0.14.4</version>
                                     </path>
                                 </annotationProcessorPaths>
                             </configuration>

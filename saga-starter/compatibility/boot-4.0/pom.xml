@@ -14,6 +14,7 @@
         <maven.deploy.skip>true</maven.deploy.skip>
         <spring-boot.version>${spring-boot-4.0.version}</spring-boot.version>
         <kafka.version>${spring-boot-4.0.kafka.version}</kafka.version>
+        <postgresql.version>${spring-boot-4.0.postgresql.version}</postgresql.version>
     </properties>
 
     <dependencies>
