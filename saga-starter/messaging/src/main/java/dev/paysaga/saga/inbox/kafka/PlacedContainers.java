@@ -24,8 +24,7 @@ final class PlacedContainers {
     static Map<String, Object> settings(Map<String, Object> ofApplication) {
         Map<String, Object> settings = MergedRecords.strict(ofApplication);
         settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
-        // With the protocol that Kafka 5 makes the default (KIP-1274), a takeover waits for the broker's session of 45
-        // s.
+        // With Kafka 5's default protocol (KIP-1274), a takeover waits for the broker's session of 45 s.
         settings.putIfAbsent(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
         return settings;
     }
