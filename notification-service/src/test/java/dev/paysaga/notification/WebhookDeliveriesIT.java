@@ -786,7 +786,14 @@ class WebhookDeliveriesIT {
         jdbc.sql("update webhook_deliveries set finished_at = finished_at - interval '31 days' where merchant_id = ?")
                 .param(merchant)
                 .update();
-        deliveryStore.purge(Duration.ofDays(30), 100);
+        // As while the database is moved by logical replication.
+        jdbc.sql("create publication move for table webhook_deliveries, webhook_attempts")
+                .update();
+        try {
+            deliveryStore.purge(Duration.ofDays(30), 100);
+        } finally {
+            jdbc.sql("drop publication move").update();
+        }
         reviewEndpoints();
     }
 

@@ -7,12 +7,12 @@ alter table relay_state
     add column back_fill_tx   xid8,
     add column back_fill_plan text; -- which lost rows it includes
 
--- A restore or an operator has asked for other rows, or a replica of an earlier release has relayed newer ones.
+-- A restore or an operator has asked for other rows, or a replica of an earlier release has sent newer ones.
 create function forget_back_fill() returns trigger language plpgsql as $$
 begin
     new.back_fill_seq := null;
     return new;
 end $$;
 
-create trigger forget_back_fill before update of watermark on relay_state
+create trigger forget_back_fill before update of watermark, healed_rows on relay_state
     for each row when (old.back_fill_seq is not null) execute function forget_back_fill();

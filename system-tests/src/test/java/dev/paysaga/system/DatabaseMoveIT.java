@@ -84,7 +84,8 @@ final class DatabaseMoveIT {
         shop.openMerchantAccount("shop", "EUR");
         shop.openWallet("alice", "EUR", FUNDS);
         shop.receive("tea", "first", 10_000);
-        // Below the watermark, and hidden from the stream, which does not deliver what is attached to the outbox.
+        until(() -> number("select count(*) from outbox_checkpoints where topic = '" + HISTORY + "'") > 0);
+        // The stream does not deliver attached rows. Their ids are of 2004, so that reconciliations can omit them.
         stack.databases().execute("account", """
                 set role account_app;
                 create table outbox_history (like outbox including defaults including constraints);
@@ -132,18 +133,16 @@ final class DatabaseMoveIT {
     @Order(3)
     void logical_replication_sends_only_the_unsent_rows() throws Exception {
         Databases target = startEmptyServer();
-        shell("""
-                pg_dump --schema-only "$OLD" | psql -v ON_ERROR_STOP=1 "$NEW"
-                psql "$OLD" -c "create publication move for all tables with (publish_via_partition_root)"
-                psql "$NEW" -c "create subscription move connection '$OLD?password=$PGPASSWORD' publication move"
-                """);
+        runFromGuide("--schema-only");
+        runFromGuide("create publication");
+        runFromGuide("create subscription");
         until(() -> target.number("account", "select count(*) from pg_subscription_rel where srsubstate <> 'r'") == 0);
 
         assertHarmless(() -> {
             long end = number("select pg_current_wal_lsn() - '0/0'");
             until(() -> number("select confirmed_flush_lsn - '0/0' from pg_replication_slots where slot_name = 'move'")
                     >= end);
-            target.execute("account", "drop subscription move");
+            runFromGuide("drop subscription");
             runFromGuide("setval");
         });
     }
@@ -198,7 +197,6 @@ final class DatabaseMoveIT {
 
         assertSettled(restart[0]);
         long sent = number("select healed_rows from relay_state") - healed;
-        System.out.println("Rows sent by query: " + sent);
         assertThat(sent).isBetween(20L, 999L);
         assertThat(number("select count(*) from work_orders where detail like '%simply close it%'"))
                 .isEqualTo(reported + 1);
@@ -227,7 +225,7 @@ final class DatabaseMoveIT {
         assertThat(stack.inFlight().await(WAIT)).matches(pending -> pending.none(), "no event is in flight");
         long paid = states.stream().filter("PAID"::equals).count();
         assertThat(shop.account("alice").text("posted")).isEqualTo(Long.toString(FUNDS - 100 * paid));
-        assertThat(paysaga.succeed("reconcile")).contains("the books balance: no difference");
+        assertThat(paysaga.succeed("reconcile", "--since", "2020-01-01")).contains("the books balance: no difference");
     }
 
     private SeparateServer newServer(int version) throws IOException {
@@ -243,18 +241,19 @@ final class DatabaseMoveIT {
         return target;
     }
 
-    private void runFromGuide(String word) throws IOException {
-        shell(Files.readAllLines(Repository.ROOT.resolve("docs/operate/postgresql.md")).stream()
-                .filter(line -> line.startsWith("       ") && line.contains(word))
+    private void runFromGuide(String words) throws IOException {
+        String command = Files.readAllLines(Repository.ROOT.resolve("docs/operate/postgresql.md")).stream()
+                .filter(line -> line.startsWith("    ") && line.contains(words))
                 .findFirst()
-                .orElseThrow());
-    }
-
-    private void shell(String commands) {
-        String url = "postgresql://postgres@127.0.0.1:%d/paysaga_account";
+                .orElseThrow();
+        String url = "postgresql://postgres:%s@127.0.0.1:%d/paysaga_account";
+        String password = paysaga.variable("PGPASSWORD");
         String variables = "PATH='%s':$PATH OLD=%s NEW=%s\n"
-                .formatted(servers.getLast().programs(), url.formatted(port), url.formatted(otherPort));
-        CommandLine.Result result = paysaga.program("bash", "-eo", "pipefail", "-c", variables + commands);
+                .formatted(
+                        servers.getLast().programs(),
+                        url.formatted(password, port),
+                        url.formatted(password, otherPort));
+        CommandLine.Result result = paysaga.program("bash", "-eo", "pipefail", "-c", variables + command);
         assertThat(result.code()).as(result.output()).isZero();
     }
 

@@ -31,6 +31,11 @@ final class MissingOutboxRows {
             on conflict do nothing
             """;
 
+    private static final String SEQUENCE_IS_BEHIND = """
+            select coalesce((select seq from outbox order by tx desc limit 1), 0)
+                   > coalesce(pg_sequence_last_value(pg_get_serial_sequence('outbox', 'seq')::regclass), 0)
+            """;
+
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final JdbcOperations jdbc;
@@ -39,6 +44,14 @@ final class MissingOutboxRows {
     MissingOutboxRows(JdbcOperations jdbc, EventCatalog catalog) {
         this.jdbc = jdbc;
         this.catalog = catalog;
+    }
+
+    /** Logical replication does not copy sequences. New rows would then come before the older ones of their key. */
+    void requireSequence() {
+        if (Boolean.TRUE.equals(jdbc.queryForObject(SEQUENCE_IS_BEHIND, Boolean.class))) {
+            throw new IllegalStateException("The database was copied without the values of its sequences."
+                    + " Stop the service, and set all sequences to their values on the old server");
+        }
     }
 
     /** Those of these events that the outbox lacks, in the same order. */

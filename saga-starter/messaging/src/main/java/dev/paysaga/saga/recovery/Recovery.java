@@ -202,6 +202,7 @@ public final class Recovery implements SmartLifecycle {
                     state.since());
         }
         recovering = true;
+        restoration.requireCompleteCopy();
         published.awaitBroker();
         pause(RELAY_ENDED);
         listeners.publishEvent(new DatabaseReplaced(state.since()));

@@ -60,6 +60,11 @@ final class Restoration {
         return state != null || decisions != null;
     }
 
+    /** @throws IllegalStateException if nothing may be written to this copy of the database */
+    void requireCompleteCopy() {
+        outbox.requireSequence();
+    }
+
     /** Processes the consumed events that the database lacks. */
     void catchUp(TransactionOperations transaction) {
         if (consumed != null) {

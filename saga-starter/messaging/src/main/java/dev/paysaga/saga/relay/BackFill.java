@@ -8,8 +8,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,17 +34,11 @@ final class BackFill {
 
     private static final Duration STANDBYS_CHECKED_EVERY = Duration.ofMillis(100);
 
-    /**
-     * Ids that are remembered, so that the stream does not send their rows again. The limit bounds memory; receivers drop duplicates.
-     */
-    private static final int REMEMBERED_IDS = 200_000;
-
     private final RelayDatabase database;
     private final Connection state;
     private final Publisher publisher;
     private final ReaderWait waiting;
     private final Resends resends;
-    private final Set<String> sent = new HashSet<>();
     private @Nullable Snapshot before;
     private long rows;
 
@@ -111,9 +103,6 @@ final class BackFill {
             }
             waiting.begin(ReaderWait.KAFKA);
             publisher.send(row, lost.add(row.topic(), Instant.parse(row.time())));
-            if (sent.size() < REMEMBERED_IDS) {
-                sent.add(row.id());
-            }
             if (++rows % RowsInOrder.FETCH_SIZE == 0) {
                 publisher.awaitAcknowledgements();
             }
@@ -141,18 +130,13 @@ final class BackFill {
         }
     }
 
-    /** Whether this transaction was visible to the query. */
+    /** Whether this transaction was visible to the query, so that Kafka has its rows. */
     boolean covers(int transaction) {
         return before != null && before.sees(transaction);
     }
 
-    /** Whether this row, read from the stream, was sent here and acknowledged. */
-    boolean hasSent(String id) {
-        return !sent.isEmpty() && sent.contains(id);
-    }
-
-    /** To be called when the stream is past all rows that were sent here. */
-    void forgetSent() {
-        sent.clear();
+    /** To be called when the stream is past all rows of the query. The stream's 32-bit ids would become ambiguous in time. */
+    void forgetSnapshot() {
+        before = null;
     }
 }

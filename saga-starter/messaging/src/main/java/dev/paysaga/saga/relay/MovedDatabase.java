@@ -33,10 +33,6 @@ final class MovedDatabase {
      */
     private static final String LOCK = "set local lock_timeout = '3s'; lock table outbox in access exclusive mode";
 
-    /** Logical replication does not copy sequences, and the order of a key's events depends on this one. */
-    private static final String SEQUENCE_IS_BEHIND =
-            "select max(seq) >= nextval(pg_get_serial_sequence('outbox', 'seq')) from outbox";
-
     private static final String NEW_DISTANCE = """
             select greatest(distance, greatest(watermark, (select max(tx) from outbox))::text::bigint + 1
                                       - pg_snapshot_xmin(pg_current_snapshot())::text::bigint)
@@ -44,7 +40,7 @@ final class MovedDatabase {
             """;
 
     /**
-     * Rows below the watermark that Kafka may lack. Two tests find those that were written on this server, because the first needs
+     * Rows below the watermark that were written on this server. Two tests find them, because the first needs
      * synchronized clocks and the second an unchanged relay_state. The second finds the rows whose tx is the transaction that stored
      * them here, after the relay's state; a copied row has the tx of its original. The update is not sent to the stream.
      */
@@ -52,8 +48,13 @@ final class MovedDatabase {
             update outbox o set tx = default from relay_state r
              where o.tx < r.watermark
                and (o.created_at >= r.updated_at
-                    or pg_current_xact_id()::text::bigint + r.distance - o.tx::text::bigint between age(o.xmin) and age(r.xmin) - 1
-                    or o.topic <> all (?))
+                    or pg_current_xact_id()::text::bigint + r.distance - o.tx::text::bigint between age(o.xmin) and age(r.xmin) - 1)
+            """;
+
+    /** Kafka may be new, too. The repair would not notice that for other topics than these, so all their rows are sent again. */
+    private static final String STORE = """
+            update relay_state
+               set distance = ?, watermark = least(watermark, (select min(tx) from outbox where topic <> all (?)))
             """;
 
     /** SQLSTATE, PostgreSQL's appendix A. */
@@ -85,21 +86,17 @@ final class MovedDatabase {
     }
 
     private void translate(Connection connection) throws SQLException {
-        // Kafka may be new, too. The repair would not notice that for other topics, so all their rows are sent again.
         Object[] watched = resends.watchedTopics().toArray();
         try (Statement sql = connection.createStatement();
-                PreparedStatement renumber = connection.prepareStatement(RENUMBER)) {
+                PreparedStatement store = connection.prepareStatement(STORE)) {
             sql.execute(LOCK);
-            if (first(sql, SEQUENCE_IS_BEHIND).getBoolean(1)) {
-                throw new IllegalStateException("This database was copied without the values of its sequences."
-                        + " Stop the service, and set all sequences to their values on the old server");
-            }
             long distance = first(sql, NEW_DISTANCE).getLong(1);
             sql.execute("alter table outbox alter column tx set default (pg_current_xact_id()::text::bigint + "
                     + distance + ")::text::xid8");
-            renumber.setArray(1, connection.createArrayOf("text", watched));
-            renumber.executeUpdate();
-            sql.executeUpdate("update relay_state set back_fill_seq = null, distance = " + distance);
+            sql.executeUpdate(RENUMBER);
+            store.setLong(1, distance);
+            store.setArray(2, connection.createArrayOf("text", watched));
+            store.executeUpdate();
         }
         LOG.info("This database is on another server now. The relay sends the outbox rows that Kafka may lack");
     }

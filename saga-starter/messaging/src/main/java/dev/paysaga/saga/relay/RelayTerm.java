@@ -88,7 +88,7 @@ final class RelayTerm {
         rowsCame = true;
         quiet = false;
         backFillOnce();
-        if (!backFill.hasSent(row.id())) {
+        if (!backFill.covers(transaction)) {
             collected.add(new CollectedRow(transaction, row));
             if (collected.size() >= MAX_COLLECTED) {
                 sendCollected();
@@ -193,7 +193,7 @@ final class RelayTerm {
         rowsCame = false;
         lag.provenUpTo(mark.nanos(), quiet ? untilNextMark.plus(QUIET_INTERVAL) : untilNextMark);
         if (mark.nanos() - backFilledAt > 0) {
-            backFill.forgetSent();
+            backFill.forgetSnapshot();
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Back-fills that are too long to sort their rows, or to begin again. */
 final class LongBackFillIT {
@@ -56,7 +58,6 @@ final class LongBackFillIT {
             interruptAfter(21_000);
             slow.commit();
         }
-        outbox.dropSlot();
         int sent = outbox.topicIds().size();
 
         outbox.startLeader();
@@ -67,16 +68,20 @@ final class LongBackFillIT {
         assertThat(outbox.topicIdsOf("key").equals(outbox.outboxIdsOf("key"))).isTrue();
     }
 
-    @Test
-    void a_watermark_that_is_set_meanwhile_sends_all_rows_again() {
+    /** The second is what a leader of release 0.7.0 does when it has sent new rows. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "insert into backup_restores (backup_at) values (now())",
+                "update relay_state set healed_rows = healed_rows + 1"
+            })
+    void a_restore_or_another_back_fill_discards_the_progress(String change) {
         outbox.jdbc.sql("update relay_state set watermark = '0'").update();
         outbox.append("key", 12_000);
         interruptAfter(11_000);
         int sent = outbox.topicIds().size();
 
-        outbox.jdbc
-                .sql("insert into backup_restores (backup_at) values (now())")
-                .update();
+        outbox.jdbc.sql(change).update();
         outbox.startLeader();
         outbox.awaitQuiet();
 

@@ -1,6 +1,5 @@
 package dev.paysaga.saga.relay;
 
-import static dev.paysaga.saga.relay.RelayFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -88,21 +87,6 @@ final class MovedDatabaseIT {
         outbox.awaitQuiet();
 
         assertThat(outbox.topicIdsOf("published")).hasSize(PUBLISHED).isEqualTo(outbox.outboxIdsOf("published"));
-    }
-
-    @Test
-    void a_copy_without_its_sequences_is_refused_until_they_are_set() {
-        copy(9_000_000_000L, "-1 minute");
-        outbox.jdbc.sql("alter table outbox alter column seq restart").update();
-
-        OutboxRelay relay = outbox.startRelay();
-
-        soon().until(() -> String.valueOf(relay.problem()).contains("set all sequences"));
-        assertThat(outbox.topicIds()).isEmpty();
-
-        outbox.jdbc.sql("alter table outbox alter column seq restart 1000").update();
-        outbox.awaitQuiet();
-        assertThat(outbox.topicIds()).isEqualTo(outbox.outboxIdsOf("unsent"));
     }
 
     /** One row for each of the old server's transactions. The last ten are above the watermark. */

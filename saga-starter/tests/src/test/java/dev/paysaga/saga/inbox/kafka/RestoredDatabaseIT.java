@@ -92,6 +92,23 @@ final class RestoredDatabaseIT {
         }
     }
 
+    @Test
+    void a_copy_without_its_sequences_gets_no_row_until_they_are_set() {
+        var copy = new JdbcTemplate(backup.dataSource());
+        copy.execute("alter table outbox alter column seq restart");
+        long rows = copy.queryForObject("select count(*) from outbox", Long.class);
+
+        try (var restored = Replica.start(on(backup))) {
+            Recovery recovery = restored.context.getBean(Recovery.class);
+            assertThatThrownBy(recovery::finish).hasMessageContaining("set all sequences");
+            assertThat(restored.count("outbox")).isPositive().isEqualTo(rows);
+
+            copy.execute("select setval('outbox_seq_seq', 100)");
+            recovery.finish();
+            assertThat(restored.count("outbox where seq > 100")).isPositive();
+        }
+    }
+
     @ParameterizedTest
     @NullSource
     @ValueSource(strings = "An hour is lost.")
