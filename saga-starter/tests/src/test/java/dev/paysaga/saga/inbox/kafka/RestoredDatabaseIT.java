@@ -93,19 +93,23 @@ final class RestoredDatabaseIT {
     }
 
     @Test
-    void a_copy_without_its_sequences_gets_no_row_until_they_are_set() {
+    void a_copy_without_its_sequences_is_not_recovered_until_they_are_set() {
         var copy = new JdbcTemplate(backup.dataSource());
-        copy.execute("alter table outbox alter column seq restart");
-        long rows = copy.queryForObject("select count(*) from outbox", Long.class);
+        copy.execute("""
+                insert into outbox (id, aggregate_type, aggregate_id, event_type, topic, payload)
+                values (gen_random_uuid(), 'counter', 'old', 'Counted', 'counts', 'x');
+                alter table outbox alter column seq restart
+                """);
 
         try (var restored = Replica.start(on(backup))) {
             Recovery recovery = restored.context.getBean(Recovery.class);
             assertThatThrownBy(recovery::finish).hasMessageContaining("set all sequences");
-            assertThat(restored.count("outbox")).isPositive().isEqualTo(rows);
+            assertThat(restored.count("work_orders")).isZero();
 
             copy.execute("select setval('outbox_seq_seq', 100)");
             recovery.finish();
-            assertThat(restored.count("outbox where seq > 100")).isPositive();
+            assertThat(restored.count("work_orders where kind = 'REQUESTS_LOST'"))
+                    .isOne();
         }
     }
 
