@@ -11,7 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cardReservationOverdue age at which the reservation of a card order gets a work order; its
  *     authorization can last 30 days
  * @param reservationPoll how often the service looks for such reservations
- * @param stockSums how often changes of stock are added to the sums that reconciliation reads
+ * @param stockSums how often changes of stock are added to the sums that reconciliation reads. The pause grows up to fivefold while
+ *     there are none
  * @param stockCheck time from the end of one check of those sums against all rows to the start of the next
  */
 @ConfigurationProperties("inventory")

@@ -62,17 +62,24 @@ public final class BalanceRollup {
         this.transaction = transaction;
     }
 
-    /** Adds up all settled transfers and moves the watermark. Does nothing while another replica does it. */
-    public void run() {
-        run(BATCH_SIZE);
+    /**
+     * Adds up all settled transfers and moves the watermark. Does nothing while another replica does it.
+     *
+     * @return whether a sum has changed
+     */
+    public boolean run() {
+        return run(BATCH_SIZE);
     }
 
     /** @param batchSize transfers in one transaction */
-    void run(int batchSize) {
+    boolean run(int batchSize) {
+        boolean changed = false;
         Batch batch;
         do {
             batch = Objects.requireNonNull(transaction.execute(status -> tryLock() ? rollUp(batchSize) : Batch.NONE));
+            changed |= batch.written() > 0;
         } while (batch.moreToCome());
+        return changed;
     }
 
     /** An advisory lock, because locking the row would write, and so move the watermark although there is no transfer. */

@@ -127,6 +127,13 @@ public final class LedgerSums {
         } while (more);
     }
 
+    /** Whether a check has begun and not ended. */
+    boolean isChecking() {
+        return jdbc.sql("select exists (select from ledger_checks where in_use_since is null)")
+                .query(Boolean.class)
+                .single();
+    }
+
     /** When the sums in use were made. */
     Instant checkedAt() {
         return jdbc.sql("select in_use_since from ledger_checks where in_use_since is not null")

@@ -5,6 +5,7 @@ import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.inbox.Lane;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,7 +18,16 @@ public final class PaymentJobs {
 
     @Bean
     static PeriodicTask refundAttemptsTask(DueRefunds refunds, AccountProperties properties) {
-        return PeriodicTask.polling("refund-attempts", properties.refundPoll(), () -> drain(refunds::retry));
+        Duration poll = properties.refundPoll();
+        return PeriodicTask.backingOff("refund-attempts", poll, poll.plusSeconds(1), () -> {
+            var tried = new AtomicInteger();
+            drain(limit -> {
+                int batch = refunds.retry(limit);
+                tried.addAndGet(batch);
+                return batch;
+            });
+            return tried.get() > 0;
+        });
     }
 
     @Bean

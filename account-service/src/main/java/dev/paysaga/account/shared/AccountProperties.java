@@ -13,10 +13,11 @@ import org.springframework.boot.convert.DurationUnit;
  * Settings of account-service, prefix {@code account}.
  *
  * @param refundPauses pauses after the first and the second refusal of a refund; the third attempt is the last one
- * @param refundPoll how often to look for refunds whose next attempt is due
+ * @param refundPoll how often to look for refunds whose next attempt is due. The pause grows by up to a second while there are none
  * @param holdOverdue how old a hold must be to get a work order
  * @param holdPoll how often to look for overdue holds
- * @param rollup how often to add new transfers to the sums that balances and reconciliation read
+ * @param rollup how often to add new transfers to the sums that balances and reconciliation read. The pause grows up to fivefold
+ *     while there are none
  * @param ledgerCheck time from the end of one check of the whole ledger to the start of the next
  * @param walletIdPattern regular expression that the whole id of a new wallet must match, to enforce opaque ids; none by default
  * @param lineDetailRetention how long a bank line's reference, text and counterparty are kept after the line is closed

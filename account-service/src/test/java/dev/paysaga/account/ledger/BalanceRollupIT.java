@@ -56,6 +56,14 @@ class BalanceRollupIT extends AccountTestBase {
     }
 
     @Test
+    void the_roll_up_reports_work_only_while_it_has_some() {
+        openAccounts("EUR", 100);
+
+        assertThat(rollup.run()).isTrue();
+        assertThat(rollup.run()).isFalse();
+    }
+
+    @Test
     void a_merchants_balance_may_exceed_the_limit_of_a_wallet() {
         openAccounts("EUR", Long.MAX_VALUE);
         deposit("t", "D2", Long.MAX_VALUE).expectStatus().isCreated();

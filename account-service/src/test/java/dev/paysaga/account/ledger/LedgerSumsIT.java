@@ -114,6 +114,17 @@ class LedgerSumsIT extends AccountTestBase {
     }
 
     @Test
+    void a_check_counts_as_work_until_it_ends() {
+        sums.run(ALWAYS, 1);
+        finishCheck();
+        assertThat(sums.isChecking()).isFalse();
+
+        sums.run(ALWAYS, 1);
+        assertThat(sums.isChecking()).isTrue();
+        finishCheck();
+    }
+
+    @Test
     void the_age_of_the_last_check_is_measured() {
         Gauge gauge = meters.get("paysaga.sums.check.age").gauge();
         jdbc.sql("update ledger_checks set in_use_since = now() - interval '2 days' where in_use_since is not null")

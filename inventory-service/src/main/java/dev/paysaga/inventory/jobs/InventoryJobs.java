@@ -26,6 +26,9 @@ final class InventoryJobs {
     /** The table that this job reads is empty except after a recovery. */
     private static final Duration UNCOVERED_POLL = Duration.ofSeconds(5);
 
+    /** Reconciliation adds the moves that the sums lack, so a longer pause changes no result. */
+    private static final int IDLE_INTERVALS = 5;
+
     private volatile Instant sumsCheckedAt = Instant.now();
 
     @Bean
@@ -48,9 +51,12 @@ final class InventoryJobs {
                 .description("Time since the kept sums were last checked against all rows")
                 .baseUnit("seconds")
                 .register(meters);
-        return PeriodicTask.polling("stock-sums", properties.stockSums(), () -> {
+        Duration interval = properties.stockSums();
+        return PeriodicTask.backingOff("stock-sums", interval, interval.multipliedBy(IDLE_INTERVALS), () -> {
             sumsCheckedAt = sums.checkedAt();
+            boolean found = sums.hasWork();
             sums.run(properties.stockCheck());
+            return found;
         });
     }
 

@@ -91,6 +91,13 @@ public final class StockSums {
         } while (more);
     }
 
+    /** Whether there are moves to add up, or a check has begun and not ended. */
+    public boolean hasWork() {
+        return jdbc.sql("select running or exists (select from stock_moves) from stock_check")
+                .query(Boolean.class)
+                .single();
+    }
+
     /** When the last check ended; before that, when the first one began. */
     public Instant checkedAt() {
         return Objects.requireNonNull(jdbc.sql("select ended_at from stock_check")

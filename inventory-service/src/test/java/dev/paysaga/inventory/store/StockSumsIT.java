@@ -57,6 +57,17 @@ final class StockSumsIT {
     }
 
     @Test
+    void moves_and_an_unfinished_check_count_as_work() {
+        stock.sums.run(NEVER, 1, 100);
+        assertThat(stock.sums.hasWork()).as("during a check").isTrue();
+        stock.sums.run(NEVER);
+        assertThat(stock.sums.hasWork()).isFalse();
+
+        stock.execute("update reservations set state = 2 where state = 1");
+        assertThat(stock.sums.hasWork()).as("with a move").isTrue();
+    }
+
+    @Test
     void the_statement_reads_no_history_once_there_are_sums() throws SQLException {
         stock.sums.run(NEVER);
         stock.execute("set lock_timeout = '1s'");

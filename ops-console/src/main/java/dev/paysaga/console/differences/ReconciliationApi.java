@@ -24,8 +24,10 @@ class ReconciliationApi {
 
     private final ReconciliationStore reconciliations;
     private final DifferenceStore differences;
+    private final ReconciliationJobs jobs;
 
-    ReconciliationApi(ReconciliationStore reconciliations, DifferenceStore differences) {
+    ReconciliationApi(ReconciliationStore reconciliations, DifferenceStore differences, ReconciliationJobs jobs) {
+        this.jobs = jobs;
         this.reconciliations = reconciliations;
         this.differences = differences;
     }
@@ -34,7 +36,7 @@ class ReconciliationApi {
     @PreAuthorize(OPS)
     @ApiOperation(value = "Asks for a reconciliation of everything", successStatus = 202)
     ResponseEntity<Reconciliation> request(Caller caller) {
-        Reconciliation requested = reconciliations.request(caller.subject());
+        Reconciliation requested = jobs.request(caller.subject());
         return ResponseEntity.accepted()
                 .location(Addresses.of("/v1/reconciliations/" + requested.reconciliationId()))
                 .body(requested);

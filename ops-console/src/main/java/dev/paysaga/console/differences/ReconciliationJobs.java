@@ -2,6 +2,7 @@ package dev.paysaga.console.differences;
 
 import dev.paysaga.console.differences.OrdersToCompare.Checked;
 import dev.paysaga.console.shared.ConsoleProperties;
+import dev.paysaga.saga.PeriodicTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.stereotype.Component;
@@ -25,6 +27,10 @@ final class ReconciliationJobs implements SchedulingConfigurer {
 
     private static final Duration DELETE_EVERY = Duration.ofHours(1);
 
+    /** A request wakes the task of its replica. A scheduled reconciliation can begin so many polls late. */
+    private static final int IDLE_POLLS = 5;
+
+    private final PeriodicTask task;
     private final ReconciliationService service;
     private final ReconciliationStore reconciliations;
     private final DifferenceStore differences;
@@ -48,6 +54,8 @@ final class ReconciliationJobs implements SchedulingConfigurer {
         this.differences = differences;
         this.toCompare = toCompare;
         this.properties = properties;
+        Duration poll = properties.poll();
+        this.task = PeriodicTask.backingOff("reconciliation", poll, poll.multipliedBy(IDLE_POLLS), this::reconcile);
         Gauge.builder("paysaga.reconciliation.differences", reported, AtomicLong::get)
                 .description("Differences that were found twice and are still there")
                 .register(meters);
@@ -68,20 +76,33 @@ final class ReconciliationJobs implements SchedulingConfigurer {
                 .register(meters);
     }
 
+    @Bean
+    PeriodicTask reconciliationTask() {
+        return task;
+    }
+
+    /** Requests a reconciliation of everything, which starts at the next poll. Call it outside a transaction. */
+    Reconciliation request(String by) {
+        Reconciliation requested = reconciliations.request(by);
+        task.wake();
+        return requested;
+    }
+
     @Override
     public void configureTasks(ScheduledTaskRegistrar registrar) {
-        registrar.addFixedDelayTask(this::reconcile, properties.poll());
         registrar.addFixedDelayTask(() -> differences.deleteClosed(properties.keepEvents()), DELETE_EVERY);
     }
 
-    private void reconcile() {
+    private boolean reconcile() {
         try {
-            service.runNext(() -> lastProgress.set(clock.instant()));
+            boolean ran = service.runNext(() -> lastProgress.set(clock.instant()));
             reported.set(differences.countReported());
             lastProgress.set(reconciliations.lastDone().orElse(started));
             checked = toCompare.checked();
+            return ran;
         } catch (RuntimeException e) {
             log.warn("Could not start a reconciliation, trying again in {}: {}", properties.poll(), e.toString());
+            return true;
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,14 +83,15 @@ final class ReconciliationService {
      * Runs the next requested or due reconciliation, if there is one. A failure is logged and stored with it.
      *
      * @param progress called after each step; one of everything may take hours
+     * @return whether there was one
      */
-    public void runNext(Runnable progress) {
-        reconciliations
-                .startNext(properties.every())
-                .ifPresent(lease -> run(lease, () -> {
-                    reconciliations.recordProgress(lease);
-                    progress.run();
-                }));
+    public boolean runNext(Runnable progress) {
+        Optional<Lease> next = reconciliations.startNext(properties.every());
+        next.ifPresent(lease -> run(lease, () -> {
+            reconciliations.recordProgress(lease);
+            progress.run();
+        }));
+        return next.isPresent();
     }
 
     private void run(Lease lease, Runnable progress) {

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of reconciliation.
  *
  * @param every time from the start of one reconciliation to the start of the next
- * @param poll how often the console checks whether a reconciliation is due or requested
+ * @param poll how often the console checks whether a reconciliation is due or requested. The pause grows up to fivefold until one is
  * @param lookBack how far back a reconciliation compares changed orders at once, by when they were placed
  * @param wholeEvery time from the end of one pass through all orders to the start of the next
  * @param share largest share of the time that scheduled reconciliations spend on balances and older orders, greater than 0 and at most 1

@@ -1,17 +1,25 @@
 package dev.paysaga.saga;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.saga.PeriodicTask.FirstRun;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -59,6 +67,75 @@ final class PeriodicTaskTest {
 
         assertThat(output.getAll().lines().filter(line -> line.contains("test-poll failed")))
                 .hasSize(2);
+    }
+
+    /** If the pause doubled each time, the runs would take years. */
+    @ParameterizedTest
+    @ValueSource(strings = {"work", "a failure", "an outage", "a wake during the run", "the longest pause"})
+    void the_back_off_is_ended_by(String cause) throws Exception {
+        var runs = new CountDownLatch(40);
+        var task = new AtomicReference<PeriodicTask>();
+        Duration longest = cause.equals("the longest pause") ? Duration.ofMillis(2) : LONG;
+        task.set(PeriodicTask.backingOff("test", Duration.ofMillis(1), longest, () -> {
+            runs.countDown();
+            switch (cause) {
+                case "a failure" -> throw new IllegalStateException("a failure");
+                case "an outage" -> throw new CannotCreateTransactionException("no connection");
+                case "a wake during the run" -> requireNonNull(task.get()).wake();
+                default -> {}
+            }
+            return cause.equals("work");
+        }));
+
+        requireNonNull(task.get()).start();
+        runs.await();
+        requireNonNull(task.get()).stop();
+    }
+
+    @Test
+    void each_run_without_work_doubles_the_pause() throws Exception {
+        assertThat(timeOfRuns(8, Duration.ofMillis(1), task -> {}))
+                .isGreaterThanOrEqualTo(Duration.ofMillis(1 + 2 + 4 + 8 + 16 + 32 + 64));
+    }
+
+    @Test
+    void a_wake_does_not_shorten_the_interval() throws Exception {
+        assertThat(timeOfRuns(3, Duration.ofMillis(100), PeriodicTask::wake))
+                .isGreaterThanOrEqualTo(Duration.ofMillis(200));
+    }
+
+    private static Duration timeOfRuns(int count, Duration interval, Consumer<PeriodicTask> afterEach)
+            throws InterruptedException {
+        var runs = new Semaphore(0);
+        var task = PeriodicTask.backingOff("test", interval, LONG, () -> {
+            runs.release();
+            return false;
+        });
+        long began = System.nanoTime();
+        task.start();
+        for (int i = 0; i < count; i++) {
+            runs.acquire();
+            afterEach.accept(task);
+        }
+        task.stop();
+        return Duration.ofNanos(System.nanoTime() - began);
+    }
+
+    @Test
+    void a_stop_ends_the_thread_although_the_work_swallows_the_interrupt() throws Exception {
+        var running = new CompletableFuture<Thread>();
+        var task = new PeriodicTask("test", LONG, FirstRun.AFTER_START, () -> {
+            running.complete(Thread.currentThread());
+            while (!Thread.interrupted()) {
+                LockSupport.park();
+            }
+        });
+
+        task.start();
+        Thread thread = running.get();
+        task.stop();
+
+        thread.join();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.paysaga.saga.recovery;
 
 import dev.paysaga.saga.PeriodicTask;
-import dev.paysaga.saga.PeriodicTask.FirstRun;
 import dev.paysaga.saga.datasource.ConnectionPool;
 import dev.paysaga.saga.recovery.Fence.State;
 import java.time.Duration;
@@ -56,7 +55,8 @@ public final class Recovery implements SmartLifecycle {
     private final Restoration restoration;
     private final ApplicationEventPublisher listeners;
     private final RecoveryProperties properties;
-    private final PeriodicTask watch = new PeriodicTask("saga-recovery", INTERVAL, FirstRun.AFTER_START, this::watch);
+    private final PeriodicTask watch =
+            PeriodicTask.backingOff("saga-recovery", INTERVAL, INTERVAL.multipliedBy(2), this::watch);
     private final CountDownLatch checked = new CountDownLatch(1);
 
     /** The state at this replica's last successful check. */
@@ -101,18 +101,26 @@ public final class Recovery implements SmartLifecycle {
         }
     }
 
-    private void watch() {
+    /** Returns whether the next check is urgent. */
+    private boolean watch() {
         try {
             finish();
             problem = null;
+            return needsRecentState();
         } catch (RuntimeException e) {
             if (problem == null && isRunning()) {
                 log.warn("Could not check or recover the database; retrying every second", e);
             }
             problem = NestedExceptionUtils.getMostSpecificCause(e).toString();
+            return true;
         } finally {
             checked.countDown();
         }
+    }
+
+    /** The last state of a server with a synchronous standby is the proof that a failover has lost nothing. */
+    private synchronized boolean needsRecentState() {
+        return late != null || known == null || known.synchronousAt() != null;
     }
 
     /**
@@ -163,6 +171,7 @@ public final class Recovery implements SmartLifecycle {
     /** Refuses writes at once, because the database lacks something that it had committed, and recovers in the background. */
     public void begin() {
         fence.close(fence.read().since());
+        watch.wake();
     }
 
     private boolean wasReplaced(State state) {
