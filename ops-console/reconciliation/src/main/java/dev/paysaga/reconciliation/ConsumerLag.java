@@ -1,5 +1,6 @@
 package dev.paysaga.reconciliation;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -33,7 +35,7 @@ public final class ConsumerLag {
      */
     public static Map<String, Long> of(Admin admin, Map<TopicPartition, Long> ends, Predicate<String> groups)
             throws ExecutionException, InterruptedException, TimeoutException {
-        Map<TopicPartition, Long> begins = offsets(admin, OffsetSpec.earliest());
+        Map<TopicPartition, Long> begins = offsets(admin, ends.keySet(), OffsetSpec.earliest());
         List<String> counted = admin.listGroups().all().get(SECONDS, TimeUnit.SECONDS).stream()
                 .filter(group -> group.protocol().equals("consumer"))
                 .map(GroupListing::groupId)
@@ -41,11 +43,12 @@ public final class ConsumerLag {
                 .toList();
         Map<String, ConsumerGroupDescription> described =
                 admin.describeConsumerGroups(counted).all().get(SECONDS, TimeUnit.SECONDS);
+        var committedBy = admin.listConsumerGroupOffsets(counted.stream()
+                .collect(Collectors.toMap(group -> group, group -> new ListConsumerGroupOffsetsSpec())));
         var lag = new TreeMap<String, Long>();
         for (Map.Entry<String, ConsumerGroupDescription> group : described.entrySet()) {
-            Map<TopicPartition, OffsetAndMetadata> done = admin.listConsumerGroupOffsets(group.getKey())
-                    .partitionsToOffsetAndMetadata()
-                    .get(SECONDS, TimeUnit.SECONDS);
+            Map<TopicPartition, OffsetAndMetadata> done =
+                    committedBy.partitionsToOffsetAndMetadata(group.getKey()).get(SECONDS, TimeUnit.SECONDS);
             Set<TopicPartition> mine = new HashSet<>(done.keySet());
             group.getValue()
                     .members()
@@ -71,17 +74,20 @@ public final class ConsumerLag {
     /** The offset after the last record, by partition, in all topics. */
     public static Map<TopicPartition, Long> ends(Admin admin)
             throws ExecutionException, InterruptedException, TimeoutException {
-        return offsets(admin, OffsetSpec.latest());
-    }
-
-    private static Map<TopicPartition, Long> offsets(Admin admin, OffsetSpec which)
-            throws ExecutionException, InterruptedException, TimeoutException {
         Set<String> topics = admin.listTopics().names().get(SECONDS, TimeUnit.SECONDS);
-        Map<TopicPartition, OffsetSpec> wanted =
+        List<TopicPartition> partitions =
                 admin.describeTopics(topics).allTopicNames().get(SECONDS, TimeUnit.SECONDS).values().stream()
                         .flatMap(topic -> topic.partitions().stream()
                                 .map(partition -> new TopicPartition(topic.name(), partition.partition())))
-                        .collect(Collectors.toMap(partition -> partition, partition -> which));
+                        .toList();
+        return offsets(admin, partitions, OffsetSpec.latest());
+    }
+
+    private static Map<TopicPartition, Long> offsets(
+            Admin admin, Collection<TopicPartition> partitions, OffsetSpec which)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        Map<TopicPartition, OffsetSpec> wanted =
+                partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> which));
         return admin.listOffsets(wanted).all().get(SECONDS, TimeUnit.SECONDS).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().offset()));

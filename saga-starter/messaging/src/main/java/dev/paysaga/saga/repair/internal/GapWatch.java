@@ -9,11 +9,14 @@ import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import dev.paysaga.wire.EventCatalog;
+import dev.paysaga.wire.internal.TopicState;
 import dev.paysaga.wire.internal.TopicStates;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,8 +125,14 @@ public final class GapWatch implements Gaps {
         nextCheck = System.nanoTime() + IDLE_INTERVAL.toNanos();
         failedBefore = failed;
         failed = false;
-        attempt(creation);
-        groups.forEach(group -> attempt(group::inspectAndRepair));
+        var observed = new HashMap<String, TopicState>();
+        attempt(() -> {
+            observed.putAll(observe(topics));
+            if (!observed.keySet().containsAll(topics)) {
+                creation.run();
+            }
+        });
+        groups.forEach(group -> attempt(() -> group.inspectAndRepair(observed)));
         attempt(() -> {
             List<UUID> open = jdbc.query(
                     "select aggregate_id from work_orders where status = 'OPEN' and kind = ?",
@@ -134,6 +144,17 @@ public final class GapWatch implements Gaps {
                 nextSettingsCheck = System.nanoTime() + SETTINGS_INTERVAL.toNanos();
             }
         });
+    }
+
+    /** Asks once for the topics of the service and of all its groups. After a denial, each of them asks for its own. */
+    private Map<String, TopicState> observe(Set<String> topics) {
+        var all = new HashSet<>(topics);
+        groups.forEach(group -> all.addAll(group.topics()));
+        try {
+            return states.read(all);
+        } catch (AuthorizationException e) {
+            return Map.of();
+        }
     }
 
     /** Logs only the first of several failures in a row. */

@@ -75,20 +75,49 @@ final class GroupPositions {
         var refused = Map.copyOf(refusals);
         Map<TopicPartition, Position> before = read();
         Map<String, TopicState> present = states.read(topics);
-        var reached = new ArrayList<End>();
         boolean changed = false;
         for (var topic : present.entrySet()) {
-            Map<Integer, Position> positions = of(topic.getKey(), before);
-            changed |= inspect(topic.getKey(), positions, of(topic.getKey(), refused), topic.getValue());
-            topic.getValue().ends().forEach((partition, end) -> {
-                if (positions.get(partition) instanceof Position position) {
-                    reached.add(new End(new TopicPartition(topic.getKey(), partition), position.generation(), end));
-                }
-            });
+            changed |=
+                    inspect(topic.getKey(), of(topic.getKey(), before), of(topic.getKey(), refused), topic.getValue());
         }
-        ends = List.copyOf(reached);
+        noteEnds(before, present);
         // A new position may have a gap at once, and a topic may have gaps of two kinds.
         return changed ? inspect() : before;
+    }
+
+    /**
+     * Asks the broker only if the positions do not fit these topics. They were read before the positions, so they prove no gap.
+     *
+     * @param observed a moment ago, for all groups of the service
+     */
+    synchronized Map<TopicPartition, Position> inspectUnlessFitting(Map<String, TopicState> observed) {
+        if (observed.keySet().containsAll(topics)) {
+            Map<TopicPartition, Position> stored = read();
+            if (topics.stream().allMatch(topic -> fits(topic, of(topic, stored), observed.get(topic)))) {
+                noteEnds(stored, observed);
+                return stored;
+            }
+        }
+        return inspect();
+    }
+
+    private boolean fits(String topic, Map<Integer, Position> positions, @Nullable TopicState state) {
+        return state != null
+                && Gap.find(positions, of(topic, refusals), state).isEmpty()
+                && missing(positions, state).isEmpty()
+                && haveIds(positions, state)
+                && positions.values().stream().noneMatch(Position::held);
+    }
+
+    private void noteEnds(Map<TopicPartition, Position> positions, Map<String, TopicState> present) {
+        var reached = new ArrayList<End>();
+        positions.forEach((partition, position) -> {
+            if (present.get(partition.topic()) instanceof TopicState topic
+                    && topic.ends().get(partition.partition()) instanceof Long end) {
+                reached.add(new End(partition, position.generation(), end));
+            }
+        });
+        ends = List.copyOf(reached);
     }
 
     void refused(TopicPartition partition, long generation, long offset) {
@@ -121,18 +150,24 @@ final class GroupPositions {
             }
             return true;
         }
-        List<Integer> missing = IntStream.range(0, state.partitions())
-                .filter(partition -> !positions.containsKey(partition))
-                .boxed()
-                .toList();
-        if (missing.isEmpty()
-                && positions.values().stream()
-                        .allMatch(at ->
-                                TopicState.isKnown(at.topicId()) || state.id().equals(at.topicId()))) {
+        List<Integer> missing = missing(positions, state);
+        if (missing.isEmpty() && haveIds(positions, state)) {
             return false;
         }
         complete(topic, missing, positions, state);
         return true;
+    }
+
+    private static List<Integer> missing(Map<Integer, Position> positions, TopicState state) {
+        return IntStream.range(0, state.partitions())
+                .filter(partition -> !positions.containsKey(partition))
+                .boxed()
+                .toList();
+    }
+
+    private static boolean haveIds(Map<Integer, Position> positions, TopicState state) {
+        return positions.values().stream()
+                .allMatch(at -> TopicState.isKnown(at.topicId()) || state.id().equals(at.topicId()));
     }
 
     private boolean hasId(String topic, String id) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -90,11 +91,16 @@ final class GroupWatch implements Gaps.Watch {
     }
 
     @Override
-    public synchronized void prepare() {
+    public void prepare() {
+        prepare(Map.of());
+    }
+
+    private synchronized void prepare(Map<String, TopicState> observed) {
         Sample before = sample;
         boolean sampling = before == null || System.nanoTime() - before.nanos() > SAMPLE_INTERVAL.toNanos();
         RunningTime time = before == null || sampling ? RunningTime.read(service.jdbc) : before.time();
-        var inspected = positions.inspect();
+        // A sample needs ends that were read after its time.
+        var inspected = sampling ? positions.inspect() : positions.inspectUnlessFitting(observed);
         if (before == null) {
             // The group's first fetch may come only after a truncated log has grown back.
             inspected.forEach((partition, at) -> {
@@ -116,10 +122,18 @@ final class GroupWatch implements Gaps.Watch {
         repeats = ForgottenRepeats.of(inboxSince, inspected, positions.gaps.recent(inboxSince));
     }
 
-    /** To be called by one thread. */
-    void inspectAndRepair() {
+    Set<String> topics() {
+        return positions.topics;
+    }
+
+    /**
+     * To be called by one thread.
+     *
+     * @param observed topics that were read a moment ago; may lack any
+     */
+    void inspectAndRepair(Map<String, TopicState> observed) {
         try {
-            prepare();
+            prepare(observed);
         } catch (RuntimeException e) {
             repair.restartTimeouts();
             throw e;
