@@ -20,6 +20,7 @@ final class ServiceProcess implements StackProcess {
     private static final String API_BASE = "ACCOUNT_STRIPE_API_BASE";
     private static final String CHANGES = "ORDER_REQUESTS_CHANGES";
     private static final String QUICK_TAKEOVER = "SAGA_TAKEOVER_QUICK";
+    private static final String SINGLE_REPLICA = "SAGA_TAKEOVER_SINGLEREPLICA";
 
     private final Layout layout;
     private final Ports ports;
@@ -111,6 +112,8 @@ final class ServiceProcess implements StackProcess {
         environment.put("SAGA_RELAY_PASSWORD", secrets.password(Databases.relay(service)));
         environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:" + wiring.kafka(service));
         environment.put(QUICK_TAKEOVER, System.getenv().getOrDefault(QUICK_TAKEOVER, "true"));
+        String single = Boolean.toString(replicasOf(service).allMatch(name::equals));
+        environment.put(SINGLE_REPLICA, System.getenv().getOrDefault(SINGLE_REPLICA, single));
         environment.put("SAGA_SCHEMA_REGISTRY_URL", ports.registryUrl());
         environment.put(
                 "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION",
@@ -153,12 +156,15 @@ final class ServiceProcess implements StackProcess {
     }
 
     private String orderReplicas() {
-        return Stream.of(List.of("order"), replicas, RunningProcess.names(layout))
+        return replicasOf("order").map(process -> ports.url(process).toString()).collect(Collectors.joining(","));
+    }
+
+    /** The first replica, those that are started together with this process, and those that have been started. */
+    private Stream<String> replicasOf(String wanted) {
+        return Stream.of(List.of(wanted), replicas, RunningProcess.names(layout))
                 .flatMap(Collection::stream)
-                .filter(process -> process.matches("order(#\\d+)?"))
-                .distinct()
-                .map(process -> ports.url(process).toString())
-                .collect(Collectors.joining(","));
+                .filter(process -> process.equals(wanted) || process.startsWith(wanted + "#"))
+                .distinct();
     }
 
     private Map<String, String> databaseUrls() {

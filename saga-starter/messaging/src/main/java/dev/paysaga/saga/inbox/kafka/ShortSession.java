@@ -25,6 +25,10 @@ final class ShortSession {
     private static final Map<String, Object> SHORT =
             Map.of(SESSION_TIMEOUT_MS_CONFIG, "2000", HEARTBEAT_INTERVAL_MS_CONFIG, "400");
 
+    /** Ends before a killed replica has started again, and tolerates the same pause of 1.6 s. */
+    private static final Map<String, Object> OF_SINGLE_REPLICA =
+            Map.of(SESSION_TIMEOUT_MS_CONFIG, "3000", HEARTBEAT_INTERVAL_MS_CONFIG, "1400");
+
     private static final Logger log = LoggerFactory.getLogger(ShortSession.class);
 
     private final ConsumerFactory<?, ?> consumers;
@@ -38,7 +42,7 @@ final class ShortSession {
                 && !isSetByBroker(ofApplication)
                 && Collections.disjoint(ofApplication.keySet(), SHORT.keySet());
         if (inUse) {
-            consumers.updateConfigs(SHORT);
+            consumers.updateConfigs(takeover.singleReplica() ? OF_SINGLE_REPLICA : SHORT);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.paysaga.testkit.TestServers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,11 +27,20 @@ final class TakeoverIT {
             the broker's with Kafka 4's protocol  | 10000 | group.protocol        | consumer
             """)
     void a_service_with_quick_takeover_consumes_with(String session, String admitted, String setting, String value) {
+        consumes(session, admitted, Map.of("spring.kafka.consumer.properties." + setting, value));
+    }
+
+    @Test
+    void a_single_replica_has_a_session_of_three_seconds() {
+        consumes("a single replica's session", "3000", Map.of("saga.takeover.single-replica", true));
+    }
+
+    private static void consumes(String session, String admitted, Map<String, Object> settings) {
         try (var broker = KafkaBroker.start(
                 Map.of("group.min.session.timeout.ms", admitted, "group.max.session.timeout.ms", admitted))) {
             var properties = new HashMap<String, Object>(TestServers.properties("tally"));
             properties.put("spring.kafka.bootstrap-servers", broker.bootstrapServers());
-            properties.put("spring.kafka.consumer.properties." + setting, value);
+            properties.putAll(settings);
             properties.put("spring.application.name", "takeover");
             properties.put("saga.takeover.quick", true);
             properties.put("saga.partitions", 1);
