@@ -65,7 +65,7 @@ public final class NarrateCommand extends PaysagaCommand {
     private void printNext(Tail tail) {
         var records = new ArrayList<Tail.Seen>();
         try {
-            tail.follow(records::add, records::isEmpty);
+            tail.awaitNext(records::add);
             Instant end = Instant.now().plus(SORTING_WINDOW);
             tail.follow(records::add, () -> Instant.now().isBefore(end));
         } catch (RegistryUnavailable e) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Tail implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration LONG_POLL = Duration.ofSeconds(5);
 
     private final JsonEvents json = new JsonEvents(new PaymentSaga());
     private final ConfluentWire wire;
@@ -127,6 +128,15 @@ public final class Tail implements AutoCloseable {
         while (goOn.getAsBoolean()) {
             decode(consumer.poll(POLL)).forEach(reader);
         }
+    }
+
+    /** Like {@link #follow}, but returns after the first records, and uses less CPU time until then. */
+    public void awaitNext(Consumer<Seen> reader) {
+        List<Seen> next;
+        do {
+            next = decode(consumer.poll(LONG_POLL));
+        } while (next.isEmpty());
+        next.forEach(reader);
     }
 
     private List<Seen> decode(ConsumerRecords<byte[], byte[]> records) {

@@ -37,6 +37,9 @@ class GuestRecorder {
     /** A new topic is found after this time. Kafka's default is five minutes. */
     private static final int METADATA_MAX_AGE_MS = 5_000;
 
+    /** A consumer without partitions wakes this often. Kafka's default is 100 ms. */
+    private static final int RETRY_BACKOFF_MS = 1_000;
+
     @Bean
     static KafkaMessageListenerContainer<byte[], byte[]> guestRecorderContainer(
             GuestProperties guest,
@@ -49,6 +52,7 @@ class GuestRecorder {
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MS);
         settings.putIfAbsent(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
+        settings.putIfAbsent(ConsumerConfig.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         var properties = new ContainerProperties(withoutOwnTopics(Objects.requireNonNull(guest.topics()), repairs));
         properties.setGroupId("console-guest");
         properties.setAuthExceptionRetryInterval(RETRY);

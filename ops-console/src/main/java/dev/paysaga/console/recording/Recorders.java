@@ -42,8 +42,11 @@ public class Recorders {
     /** Not with each poll, which would wait for the broker. After a crash, records are read again and change nothing. */
     private static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
 
-    /** As for the lanes of a service: an idle consumer fetches half as often as by default. */
-    private static final int FETCH_MAX_WAIT_MS = 1_000;
+    /** As for the lanes of a service: an idle consumer fetches less often than by default. */
+    private static final int FETCH_MAX_WAIT_MS = 2_000;
+
+    /** An idle consumer commits its last offsets after this time. */
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
     private final Map<String, IdlePartitions> idle = new ConcurrentHashMap<>();
     private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
@@ -99,8 +102,7 @@ public class Recorders {
         properties.setGroupId(group);
         properties.setAckMode(AckMode.TIME);
         properties.setAckTime(COMMIT_INTERVAL.toMillis());
-        // An idle consumer commits its last offsets after this time, too.
-        properties.setPollTimeout(COMMIT_INTERVAL.toMillis());
+        properties.setPollTimeout(POLL_TIMEOUT.toMillis());
         properties.setMissingTopicsFatal(false);
         properties.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
         idle.computeIfAbsent(group, any -> new IdlePartitions()).watch(properties, poll -> {

@@ -89,6 +89,8 @@ public final class KafkaProcess implements StackProcess {
                 group.min.session.timeout.ms=2000
                 broker.session.timeout.ms=3000
                 broker.heartbeat.interval.ms=500
+                # By default, an idle controller writes an empty record to disk twice per second.
+                metadata.max.idle.interval.ms=0
                 num.recovery.threads.per.data.dir=4
                 num.network.threads=2
                 num.io.threads=4

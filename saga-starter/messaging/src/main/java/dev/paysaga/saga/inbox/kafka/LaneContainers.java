@@ -45,10 +45,16 @@ record LaneContainers(
     static final LaneContainers NONE = new LaneContainers(List.of(), Set.of(), null);
 
     /**
-     * The broker answers an empty fetch after this time; it answers at once when there is an event. Kafka's default is half of it. A
-     * longer one would delay the end of a consumer, whose last request waits behind the fetch.
+     * The broker answers an empty fetch after this time; it answers at once when there is an event. A longer one would delay the end of
+     * a consumer, whose last request waits behind the fetch.
      */
-    private static final String FETCH_MAX_WAIT_MS = "1000";
+    private static final String FETCH_MAX_WAIT_MS = "2000";
+
+    /** The first fetch of partitions that were taken over waits, too. */
+    private static final String TAKEOVER_FETCH_MAX_WAIT_MS = "1000";
+
+    /** An idle consumer commits its last offsets after this time. Deadlines wait for that. */
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * The group's offsets are committed this often, and not with each poll, which would wait for the broker. The offsets in the
@@ -107,7 +113,7 @@ record LaneContainers(
                 var settings = new ContainerProperties(ofLane.toArray(String[]::new));
                 settings.setIdleEventInterval(COMPARISON_INTERVAL.toMillis());
                 settings.setIdleBeforeDataMultiplier(1);
-                var consumers = consumers(group(properties, lane), maxPoll, consumerSettings, meters);
+                var consumers = consumers(group(properties, lane), maxPoll, takeover, consumerSettings, meters);
                 consumers.setKeyDeserializer(listener.metadata);
                 var session = new ShortSession(consumers, takeover, consumerSettings);
                 containers.add(new LaneContainer(
@@ -162,8 +168,7 @@ record LaneContainers(
         settings.setGroupId(group);
         settings.setAckMode(AckMode.TIME);
         settings.setAckTime(COMMIT_INTERVAL.toMillis());
-        // An idle consumer commits its last offsets after this time, too.
-        settings.setPollTimeout(COMMIT_INTERVAL.toMillis());
+        settings.setPollTimeout(POLL_TIMEOUT.toMillis());
         settings.setShutdownTimeout(SHUTDOWN_TIMEOUT.toMillis());
         settings.setMissingTopicsFatal(false);
         settings.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
@@ -188,10 +193,16 @@ record LaneContainers(
     }
 
     private static DefaultKafkaConsumerFactory<byte[], byte[]> consumers(
-            String group, int maxPollRecords, Map<String, Object> consumerSettings, MeterRegistry meters) {
+            String group,
+            int maxPollRecords,
+            TakeoverProperties takeover,
+            Map<String, Object> consumerSettings,
+            MeterRegistry meters) {
         Map<String, Object> settings = PlacedContainers.settings(consumerSettings);
         ShortSession.addUsualTimeout(settings);
-        settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
+        settings.putIfAbsent(
+                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                takeover.expectsTakeover() ? TAKEOVER_FETCH_MAX_WAIT_MS : FETCH_MAX_WAIT_MS);
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, group);
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, maxPollRecords);
