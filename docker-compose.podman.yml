@@ -6,19 +6,19 @@
 # Not for docker-compose.replicas.yml.
 
 services:
-  order-db: { healthcheck: { start_interval: !reset null } }
-  inventory-db: { healthcheck: { start_interval: !reset null } }
-  account-db: { healthcheck: { start_interval: !reset null } }
-  notification-db: { healthcheck: { start_interval: !reset null } }
-  console-db: { healthcheck: { start_interval: !reset null } }
-  kafka: { healthcheck: { start_interval: !reset null } }
-  registry: { healthcheck: { start_interval: !reset null } }
-  sandbox: { healthcheck: { start_interval: !reset null } }
-  order: { healthcheck: { start_interval: !reset null } }
-  inventory: { healthcheck: { start_interval: !reset null } }
-  account: { healthcheck: { start_interval: !reset null } }
-  notification: { healthcheck: { start_interval: !reset null } }
-  console: { healthcheck: { start_interval: !reset null } }
-  shop: { healthcheck: { start_interval: !reset null } }
-  prometheus: { healthcheck: { start_interval: !reset null } }
-  grafana: { healthcheck: { start_interval: !reset null } }
+  order-db: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  inventory-db: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  account-db: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  notification-db: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  console-db: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  kafka: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  registry: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  sandbox: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  order: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  inventory: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  account: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  notification: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  console: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  shop: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  prometheus: { healthcheck: { interval: 15s, start_interval: !reset null } }
+  grafana: { healthcheck: { interval: 15s, start_interval: !reset null } }

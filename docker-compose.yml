@@ -18,6 +18,7 @@ x-hardened: &hardened
   security_opt: ["no-new-privileges:true"]
   restart: unless-stopped
 
+# Each health check starts processes. So a container is checked every 2 s until it is healthy, and then once a minute.
 x-postgres: &postgres
   <<: *hardened
   image: postgres:17
@@ -44,11 +45,11 @@ x-postgres: &postgres
   healthcheck:
     # Healthy when the service can log in. It makes the roles that are missing.
     test: ["CMD", "bash", "/run/secrets/paysaga/roles.sh"]
-    interval: 15s
+    interval: 60s
     start_interval: 2s
     timeout: 10s
     start_period: 180s
-    retries: 5
+    retries: 2
   tmpfs:
     - /tmp
     # For every user of the container: Podman cannot give a tmpfs to one.
@@ -74,11 +75,11 @@ x-service: &service
   healthcheck:
     # As in the Dockerfile. Podman leaves that one out when it builds the image.
     test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/$$MANAGEMENT_SERVER_PORT; printf 'GET /actuator/health/readiness HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3; read -r -t 8 _ status _ <&3; [ \"$$status\" = 200 ]"]
-    interval: 15s
+    interval: 60s
     start_interval: 2s
     timeout: 10s
     start_period: 240s
-    retries: 3
+    retries: 2
   mem_limit: 512m
   # In-flight requests and batches have 20 s; the rest is for closing down.
   stop_grace_period: 30s
@@ -116,11 +117,11 @@ x-class-archive: &class-archive ${PAYSAGA_CLASS_ARCHIVE:-none}
 # For programs that are ready once they listen.
 x-listens: &listens
   test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8080"]
-  interval: 15s
+  interval: 60s
   start_interval: 2s
   timeout: 10s
   start_period: 240s
-  retries: 3
+  retries: 2
 
 services:
   # Makes the secrets, hands out settings and ends. It is root, and has no network.
@@ -236,6 +237,8 @@ services:
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR: 1
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS: 4
       KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
+      # By default, an idle controller writes an empty record to disk twice per second.
+      KAFKA_METADATA_MAX_IDLE_INTERVAL_MS: 0
       KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 4194304
       KAFKA_HEAP_OPTS: -Xmx320m -Xms320m
       # Warnings and errors go to the console. By default, the broker also writes hourly files and never deletes them.
@@ -253,11 +256,11 @@ services:
     healthcheck: &kafka-healthcheck
       # A JVM for a probe would cost a second of processor time each.
       test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/9092"]
-      interval: 15s
+      interval: 60s
       start_interval: 2s
       timeout: 10s
       start_period: 240s
-      retries: 5
+      retries: 2
     mem_limit: 768m
     stop_grace_period: 30s
 
@@ -282,11 +285,11 @@ services:
     tmpfs: ["/tmp:mode=1777"]
     healthcheck:
       test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/9000; printf 'GET /health/ready HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3; read -r -t 8 _ status _ <&3; [ \"$$status\" = 200 ]"]
-      interval: 15s
+      interval: 60s
       start_interval: 2s
       timeout: 10s
       start_period: 240s
-      retries: 5
+      retries: 2
     depends_on:
       prepare:
         condition: service_completed_successfully
@@ -542,11 +545,11 @@ services:
         condition: service_completed_successfully
     healthcheck:
       test: ["CMD", "promtool", "check", "ready"]
-      interval: 15s
+      interval: 60s
       start_interval: 2s
       timeout: 10s
       start_period: 120s
-      retries: 5
+      retries: 2
     mem_limit: 512m
 
   grafana:
@@ -573,11 +576,11 @@ services:
     tmpfs: [/tmp]
     healthcheck:
       test: ["CMD", "wget", "--quiet", "--spider", "http://127.0.0.1:3000/api/health"]
-      interval: 15s
+      interval: 60s
       start_interval: 2s
       timeout: 10s
       start_period: 120s
-      retries: 5
+      retries: 2
     mem_limit: 384m
 
 networks:

@@ -9,11 +9,6 @@ x-logged: &logged
     driver: json-file
     options: { max-size: 10m, max-file: "5" }
 
-# Each probe starts processes, which is much of an idle server's work. /status notices an outage sooner.
-x-probed: &probed
-  <<: *logged
-  healthcheck: { interval: 60s, retries: 2 }
-
 x-added: &added
   <<: *logged
   read_only: true
@@ -29,7 +24,7 @@ x-small-database: &small-database
   - database
 
 x-service: &service
-  <<: *probed
+  <<: *logged
   # Only install, upgrade and restore build images. Their names differ from the demo's, so its builds do not replace them.
   pull_policy: never
   build: { args: { CLASS_ARCHIVE: "${PAYSAGA_CLASS_ARCHIVE:-trained}" } }
@@ -80,37 +75,37 @@ services:
       - caddy:/data/caddy
 
   order-db:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 208m
 
   inventory-db:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 144m
 
   account-db:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 224m
 
   notification-db:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 144m
 
   console-db:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     entrypoint: *small-database
     mem_limit: 128m
 
   kafka:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     environment:
       # Kafka relies on replicas instead of fsync. Without either, a power cut would lose events that the relays count as sent.
@@ -121,7 +116,7 @@ services:
     mem_limit: 352m
 
   registry:
-    <<: *probed
+    <<: *logged
     ports: !reset []
     environment:
       JAVA_OPTS_APPEND: -Xms32m -Xmx96m -XX:TieredStopAtLevel=1 -Xss512k -XX:TrimNativeHeapInterval=10000
