@@ -38,7 +38,7 @@ public final class ConfluentWire {
     private static final int KNOWN_SCHEMAS_PER_SUBJECT = 1_000;
 
     /** Of {@link #checkIds}: every so many checks compare all ids. */
-    private static final int CHECKS_PER_COMPARISON = 60;
+    private static final int CHECKS_PER_COMPARISON = 30;
 
     private static final Logger log = LoggerFactory.getLogger(ConfluentWire.class);
 

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.JdbcOperations;
 final class SchemaIdCheck {
 
     /** Until a check has noticed a loss, a new schema can take one of the lost ids. A check is usually one request. */
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final String NAME = "saga-schema-id-check";
 

@@ -39,7 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Watches all consumer groups of a service for events that Kafka has lost, and holds what their repairs share. */
 public final class GapWatch implements Gaps {
 
-    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration SETTINGS_INTERVAL = Duration.ofHours(1);
 
     /** Keeps the order of a topic's parked events, below all offsets that it can use. As in V15. */
