@@ -36,7 +36,7 @@ public final class LostTopics implements Resends, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LostTopics.class);
 
-    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(1);
     private static final Duration EXPECTATION_INTERVAL = Duration.ofHours(1);
 
