@@ -43,7 +43,7 @@ public class Recorders {
     private static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
 
     /** As for the lanes of a service: an idle consumer fetches less often than by default. */
-    private static final int FETCH_MAX_WAIT_MS = 2_000;
+    private static final int FETCH_MAX_WAIT_MS = 1_750;
 
     /** An idle consumer commits its last offsets after this time. */
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);

@@ -48,7 +48,7 @@ record LaneContainers(
      * The broker answers an empty fetch after this time; it answers at once when there is an event. A longer one would delay the end of
      * a consumer, whose last request waits behind the fetch.
      */
-    private static final String FETCH_MAX_WAIT_MS = "2000";
+    private static final String FETCH_MAX_WAIT_MS = "1750";
 
     /** The first fetch of partitions that were taken over waits, too. */
     private static final String TAKEOVER_FETCH_MAX_WAIT_MS = "1000";
