@@ -84,7 +84,10 @@ final class DatabaseMoveIT {
         shop.openMerchantAccount("shop", "EUR");
         shop.openWallet("alice", "EUR", FUNDS);
         shop.receive("tea", "first", 10_000);
-        until(() -> number("select count(*) from outbox_checkpoints where topic = '" + HISTORY + "'") > 0);
+        // A service that has relayed nothing since its first checkpoint would send all rows again.
+        underLoad(() -> until(() -> number("select count(*) from outbox_checkpoints, relay_state"
+                        + " where noted_at < updated_at and topic = '" + HISTORY + "'")
+                > 0));
         // The stream does not deliver attached rows. Their ids are of 2004, so that reconciliations can omit them.
         stack.databases().execute("account", """
                 set role account_app;
