@@ -249,7 +249,7 @@ final class ChangeStream implements AutoCloseable {
         // Of the queue for messages, which wakes its reader when it has one. It is longer than the time between two
         // marks, because Debezium ends it with a busy loop.
         long mostBetweenMarks = Math.max(
-                RelayTerm.QUIET_INTERVAL.toMillis(),
+                properties.quietInterval().toMillis(),
                 properties.watermarkInterval().toMillis());
         settings.put("poll.interval.ms", Long.toString(mostBetweenMarks + 600));
         settings.put("max.batch.size", "1");

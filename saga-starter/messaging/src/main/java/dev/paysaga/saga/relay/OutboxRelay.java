@@ -287,7 +287,7 @@ public final class OutboxRelay implements SmartLifecycle {
                     lag,
                     waiting,
                     metrics,
-                    properties.watermarkInterval());
+                    properties);
             waiting.begin(ReaderWait.STREAM);
             var stream = ChangeStream.start(here, publication, properties, term);
             try {
@@ -310,10 +310,10 @@ public final class OutboxRelay implements SmartLifecycle {
         long measured = System.nanoTime() - SLOT_MEASURED_EVERY.toNanos();
         var standbys = new Standbys(connection);
         String position = standbys.logPosition();
-        long marked = System.nanoTime() - RelayTerm.QUIET_INTERVAL.toNanos();
+        long marked = System.nanoTime() - properties.quietInterval().toNanos();
         while (!stopped()) {
             long now = System.nanoTime();
-            if (!term.quiet() || now - marked >= RelayTerm.QUIET_INTERVAL.toNanos()) {
+            if (!term.quiet() || now - marked >= properties.quietInterval().toNanos()) {
                 marked = now;
                 standbys.requireNamed();
                 Watermark.writeMark(connection, id, now);

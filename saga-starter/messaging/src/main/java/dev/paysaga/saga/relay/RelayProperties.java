@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param pollInterval Has no effect: the relay waits for the write-ahead log without polling.
  * @param maxBatch Has no effect: the relay sends each row as soon as its transaction is visible.
  * @param watermarkInterval How often the leader checks its lock and records how far the outbox is in Kafka; every
- *     two seconds while the outbox is idle.
+ *     four seconds while the outbox is idle.
  * @param alarmAfter Lag at which the health of the relay becomes DOWN.
  * @param streamTimeout How long the replication connection may deliver nothing before it is replaced. Doubles with each
  *     consecutive time-out.
@@ -36,6 +36,8 @@ public record RelayProperties(
         @DefaultValue("30s") Duration streamTimeout,
         @Nullable String url) {
 
+    private static final Duration SHORTEST_QUIET_INTERVAL = Duration.ofSeconds(2);
+
     @ConstructorBinding
     public RelayProperties {
         require(
@@ -45,7 +47,7 @@ public record RelayProperties(
                 watermarkInterval.isPositive() && watermarkInterval.compareTo(RelayLock.TIMEOUT) < 0,
                 "saga.relay.watermark-interval must be above 0 and below 10s, after which an idle leader loses its lock");
         require(
-                streamTimeout.compareTo(watermarkInterval.plus(RelayTerm.QUIET_INTERVAL)) > 0,
+                streamTimeout.compareTo(watermarkInterval.plus(SHORTEST_QUIET_INTERVAL)) > 0,
                 "saga.relay.stream-timeout must be more than 2s longer than saga.relay.watermark-interval");
     }
 
@@ -70,6 +72,16 @@ public record RelayProperties(
                 alarmAfter,
                 Duration.ofSeconds(30),
                 null);
+    }
+
+    /**
+     * The time between two marks while no rows come. Marks are most of an idle relay's work, but they keep its lock, and prove that the
+     * stream is alive.
+     */
+    Duration quietInterval() {
+        Duration usual = SHORTEST_QUIET_INTERVAL.multipliedBy(2);
+        boolean fits = streamTimeout.compareTo(watermarkInterval.plus(usual).multipliedBy(2)) > 0;
+        return fits ? usual : SHORTEST_QUIET_INTERVAL;
     }
 
     private static void require(boolean condition, String otherwise) {

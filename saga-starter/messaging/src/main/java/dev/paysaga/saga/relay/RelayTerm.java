@@ -31,9 +31,6 @@ final class RelayTerm {
 
     private static final Pacer PACER = new Pacer(MAX_COLLECTED);
 
-    /** The longest time between two marks while no rows come. */
-    static final Duration QUIET_INTERVAL = Duration.ofSeconds(2);
-
     private record CollectedRow(int transaction, OutboxRow row) {}
 
     private final String id;
@@ -45,7 +42,7 @@ final class RelayTerm {
     private final RelayLag lag;
     private final ReaderWait waiting;
     private final RelayMetrics metrics;
-    private final Duration untilNextMark;
+    private final RelayProperties properties;
 
     private final Queue<CollectedRow> collected = new ArrayDeque<>();
     private long nextQuery = System.nanoTime();
@@ -70,7 +67,7 @@ final class RelayTerm {
             RelayLag lag,
             ReaderWait waiting,
             RelayMetrics metrics,
-            Duration untilNextMark) {
+            RelayProperties properties) {
         this.id = id;
         this.publisher = publisher;
         this.moved = moved;
@@ -80,7 +77,7 @@ final class RelayTerm {
         this.lag = lag;
         this.waiting = waiting;
         this.metrics = metrics;
-        this.untilNextMark = untilNextMark;
+        this.properties = properties;
     }
 
     /** @param transaction the lower 32 bits of the id of the transaction that has committed the row */
@@ -191,7 +188,8 @@ final class RelayTerm {
         reachedOwnMark = true;
         quiet = !rowsCame;
         rowsCame = false;
-        lag.provenUpTo(mark.nanos(), quiet ? untilNextMark.plus(QUIET_INTERVAL) : untilNextMark);
+        Duration untilNextMark = properties.watermarkInterval();
+        lag.provenUpTo(mark.nanos(), quiet ? untilNextMark.plus(properties.quietInterval()) : untilNextMark);
         if (mark.nanos() - backFilledAt > 0) {
             backFill.forgetSnapshot();
         }
