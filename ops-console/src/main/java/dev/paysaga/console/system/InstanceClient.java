@@ -40,7 +40,7 @@ final class InstanceClient implements AutoCloseable {
     private static final Set<String> LANES = Set.of("forward", "compensation");
 
     /** A version that is known for longer is asked for again, in the background. */
-    private static final Duration VERSION_KNOWN = Duration.ofSeconds(15);
+    private static final Duration VERSION_KNOWN = Duration.ofMinutes(1);
 
     /** A version changes with a new process only, so that no look at a replica waits for it but the first. */
     private final Map<URI, KnownVersion> versions = new ConcurrentHashMap<>();

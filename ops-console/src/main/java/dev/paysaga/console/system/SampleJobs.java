@@ -26,9 +26,16 @@ final class SampleJobs implements SchedulingConfigurer, AutoCloseable {
 
     private static final Duration THIN_OUT_EVERY = Duration.ofHours(1);
 
+    /** Groups that have read everything have no lag until a topic grows, unless they are new or were reset. */
+    private static final int REPEATS = 5;
+
     private final SampleStore samples;
     private final ServiceMeasurements services;
     private final AdminClients admins;
+
+    private Map<TopicPartition, Long> lastEnds = Map.of();
+    private Map<String, Long> lastLag = Map.of();
+    private int repeats;
 
     SampleJobs(SampleStore samples, ServiceMeasurements services, KafkaAdmin kafka) {
         this.samples = samples;
@@ -62,7 +69,12 @@ final class SampleJobs implements SchedulingConfigurer, AutoCloseable {
     private Map<String, Long> lag() throws ExecutionException, InterruptedException, TimeoutException {
         Admin broker = admins.shared();
         Map<TopicPartition, Long> ends = ConsumerLag.ends(broker);
-        return ConsumerLag.of(broker, ends, group -> true);
+        if (!ends.equals(lastEnds) || lastLag.values().stream().anyMatch(records -> records > 0) || ++repeats > REPEATS) {
+            lastLag = ConsumerLag.of(broker, ends, group -> true);
+            lastEnds = ends;
+            repeats = 0;
+        }
+        return lastLag;
     }
 
     @Override

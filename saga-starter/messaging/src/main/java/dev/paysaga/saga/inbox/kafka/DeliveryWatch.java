@@ -1,5 +1,6 @@
 package dev.paysaga.saga.inbox.kafka;
 
+import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.inbox.Delivery;
 import dev.paysaga.wire.AdminClients;
 import java.time.Duration;
@@ -7,9 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Observes once a second whether events are delivered. It asks the broker even if there is nothing to send and nothing to read:
+ * Observes whether events are delivered: once a second, or every other second while none are published. It asks the broker even if there is nothing to send and nothing to read:
  * while the broker is away, the other services get no events either.
  */
 final class DeliveryWatch implements Delivery, AutoCloseable {
@@ -43,13 +41,15 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
     private final GroupProgress progress;
     private final AdminClients admins;
     private final DeliveryRecord record = new DeliveryRecord();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("saga-delivery").factory());
+    private final PeriodicTask task =
+            PeriodicTask.backingOff("saga-delivery", INTERVAL, INTERVAL.multipliedBy(2), this::lookForChange);
 
     /** Used by the thread alone, like the fields below. */
     private List<TopicPartition> partitions = List.of();
 
     private long partitionsReadAt;
+
+    private Map<TopicPartition, Long> lastEnds = Map.of();
 
     /** The ends that the groups have not reached yet; null if they had reached all. */
     private @Nullable Awaited awaited;
@@ -88,13 +88,19 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
             GroupProgress progress,
             Map<String, Object> kafka) {
         var watch = new DeliveryWatch(listening, relayLagSeconds, progress, kafka);
-        watch.thread.scheduleWithFixedDelay(watch::look, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        watch.task.start();
         return watch;
     }
 
     @Override
     public State state() {
         return record.state(System.nanoTime());
+    }
+
+    private boolean lookForChange() {
+        Map<TopicPartition, Long> before = lastEnds;
+        look();
+        return failingSince != null || awaited != null || !lastEnds.equals(before);
     }
 
     void look() {
@@ -135,6 +141,7 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
             partitionsReadAt = now;
         }
         Map<TopicPartition, Long> ends = GroupProgress.ends(broker, partitions);
+        lastEnds = ends;
         Map<TopicPartition, Long> positions = progress.positions(broker, ends);
         if (isReached(ends, positions)) {
             awaited = null;
@@ -172,7 +179,7 @@ final class DeliveryWatch implements Delivery, AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        task.stop();
         admins.close();
     }
 }
