@@ -23,6 +23,9 @@ public final class LeasedWorkers {
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
+    /** While no lease needs renewing and the last poll found nothing. Work of this replica ends the pause. */
+    private static final Duration IDLE_POLL = Duration.ofSeconds(2);
+
     /** Gathers what many commits make due. */
     private static final Duration SHORTEST_POLL = Duration.ofMillis(20);
 
@@ -64,7 +67,7 @@ public final class LeasedWorkers {
         this.polling = Thread.ofPlatform().daemon().name(name).unstarted(this::poll);
     }
 
-    /** Begins to look for work, once per second. */
+    /** Begins to look for work, every second or two. */
     public void start() {
         polling.start();
     }
@@ -104,6 +107,7 @@ public final class LeasedWorkers {
         try {
             while (!stopped) {
                 due.drainPermits();
+                Duration pause = POLL;
                 try {
                     if (System.nanoTime() - renewed > length.toNanos() / RENEWALS) {
                         renewed = System.nanoTime();
@@ -114,12 +118,15 @@ public final class LeasedWorkers {
                     if (leased.size() == ROWS_PER_POLL) {
                         continue;
                     }
+                    if (leased.isEmpty() && workers.isEmpty()) {
+                        pause = IDLE_POLL;
+                    }
                 } catch (RuntimeException e) {
                     if (!stopped) {
                         log.warn("{} waits for the database: {}", name, e.toString());
                     }
                 }
-                if (due.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (due.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                     due.tryAcquire(Integer.MAX_VALUE, SHORTEST_POLL.toMillis(), TimeUnit.MILLISECONDS);
                 }
             }
