@@ -69,7 +69,9 @@ final class SampleJobs implements SchedulingConfigurer, AutoCloseable {
     private Map<String, Long> lag() throws ExecutionException, InterruptedException, TimeoutException {
         Admin broker = admins.shared();
         Map<TopicPartition, Long> ends = ConsumerLag.ends(broker);
-        if (!ends.equals(lastEnds) || lastLag.values().stream().anyMatch(records -> records > 0) || ++repeats > REPEATS) {
+        if (!ends.equals(lastEnds)
+                || lastLag.values().stream().anyMatch(records -> records > 0)
+                || ++repeats > REPEATS) {
             lastLag = ConsumerLag.of(broker, ends, group -> true);
             lastEnds = ends;
             repeats = 0;
