@@ -3,22 +3,25 @@
 # image's scripts, which run once: a first start that was interrupted would never be completed.
 set -euo pipefail
 
+# Debian's psql and pg_isready are Perl scripts, which take longer than the check itself.
+PATH=/usr/lib/postgresql/${PG_MAJOR:-}/bin:$PATH
+
 app=${SERVICE}_app
 relay=${SERVICE}_relay
 database=paysaga_$SERVICE
-app_password=$(cat "/run/secrets/paysaga/$app")
+app_password=$(< "/run/secrets/paysaga/$app")
 
 # Written once the roles have the current passwords. Until then a login would fail, and PostgreSQL would log it as FATAL.
 done=$PGDATA/paysaga-roles
 
 # PostgreSQL also logs a connection that comes while it starts.
 grep --quiet '^ready' "$PGDATA/postmaster.pid"
-# By TCP: while the image prepares an empty database, the server listens on its socket only.
-pg_isready --quiet --host 127.0.0.1 --username postgres
 if [ "$done" -nt "/run/secrets/paysaga/$relay" ] &&
     PGPASSWORD=$app_password psql --host 127.0.0.1 --username "$app" --dbname "$database" --command '' 2> /dev/null; then
     exit
 fi
+# By TCP: while the image prepares an empty database, the server listens on its socket only.
+pg_isready --quiet --host 127.0.0.1 --username postgres
 
 # The image lets other containers in after it has made the database's files, if it gets that far.
 if ! grep --quiet '^host all all all ' "$PGDATA/pg_hba.conf"; then
