@@ -84,22 +84,25 @@ data:
     # image's scripts, which run once: a first start that was interrupted would never be completed.
     set -euo pipefail
 
+    # Debian's psql and pg_isready are Perl scripts, which take longer than the check itself.
+    PATH=/usr/lib/postgresql/${PG_MAJOR:-}/bin:$PATH
+
     app=${SERVICE}_app
     relay=${SERVICE}_relay
     database=paysaga_$SERVICE
-    app_password=$(cat "/run/secrets/paysaga/$app")
+    app_password=$(< "/run/secrets/paysaga/$app")
 
     # Written once the roles have the current passwords. Until then a login would fail, and PostgreSQL would log it as FATAL.
     done=$PGDATA/paysaga-roles
 
     # PostgreSQL also logs a connection that comes while it starts.
     grep --quiet '^ready' "$PGDATA/postmaster.pid"
-    # By TCP: while the image prepares an empty database, the server listens on its socket only.
-    pg_isready --quiet --host 127.0.0.1 --username postgres
     if [ "$done" -nt "/run/secrets/paysaga/$relay" ] &&
         PGPASSWORD=$app_password psql --host 127.0.0.1 --username "$app" --dbname "$database" --command '' 2> /dev/null; then
         exit
     fi
+    # By TCP: while the image prepares an empty database, the server listens on its socket only.
+    pg_isready --quiet --host 127.0.0.1 --username postgres
 
     # The image lets other containers in after it has made the database's files, if it gets that far.
     if ! grep --quiet '^host all all all ' "$PGDATA/pg_hba.conf"; then
@@ -124,7 +127,7 @@ data:
     touch "$done"
 kind: ConfigMap
 metadata:
-  name: database-roles-hc994g7g62
+  name: database-roles-2ttm9kg2mt
   namespace: paysaga
 ---
 apiVersion: v1
@@ -1299,7 +1302,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-hc994g7g62
+          name: database-roles-2ttm9kg2mt
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1422,7 +1425,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-hc994g7g62
+          name: database-roles-2ttm9kg2mt
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1545,7 +1548,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-hc994g7g62
+          name: database-roles-2ttm9kg2mt
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1783,7 +1786,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-hc994g7g62
+          name: database-roles-2ttm9kg2mt
         name: roles
   volumeClaimTemplates:
   - metadata:
@@ -1906,7 +1909,7 @@ spec:
           sizeLimit: 16Mi
         name: run
       - configMap:
-          name: database-roles-hc994g7g62
+          name: database-roles-2ttm9kg2mt
         name: roles
   volumeClaimTemplates:
   - metadata:
