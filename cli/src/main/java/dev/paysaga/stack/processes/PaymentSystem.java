@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface PaymentSystem {
 
+    /** Longer than the services' {@code fetch.max.wait.ms}. For so long, a paused consumer still receives the response to its last fetch. */
+    Duration OPEN_FETCH = Duration.ofMillis(2_250);
+
     /** Passwords, and the key for tokens. */
     Secrets secrets();
 

@@ -28,9 +28,6 @@ final class PermanentFaults {
     /** A paused producer collects work for this long, so that it still publishes when the consumer, often its only source, has stopped. */
     private static final Duration BACKLOG = Duration.ofSeconds(3);
 
-    /** Longer than {@code fetch.max.wait.ms}: a paused consumer still receives the response to its last fetch. */
-    private static final Duration LAST_FETCH = Duration.ofSeconds(1);
-
     private static final int RECORD_TIMEOUT_SECONDS = 20;
 
     private static final int START_TIMEOUT_SECONDS = 120;
@@ -64,7 +61,7 @@ final class PermanentFaults {
                 waitFor(BACKLOG);
                 consumers.forEach(supervisor::holdDown);
                 consumers.forEach(consumer -> requireRunning(kill ? system.kill(consumer) : system.pause(consumer)));
-                waitFor(LAST_FETCH);
+                waitFor(PaymentSystem.OPEN_FETCH);
                 readable = admin.ends();
             } finally {
                 producers.forEach(system::resume);

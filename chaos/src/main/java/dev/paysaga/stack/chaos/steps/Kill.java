@@ -21,9 +21,6 @@ record Kill(PaymentSystem system, NetworkFaults network, Holds holds, Broker bro
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** Longer than the broker keeps a consumer's fetch open. Its end cannot be observed. */
-    private static final Duration OPEN_FETCH = Duration.ofMillis(1_200);
-
     /** Three times the relay's interval, in which a faulty one would record events that Kafka lacks. */
     private static final Duration RELAY_TURNS = Duration.ofMillis(1_500);
 
@@ -92,7 +89,7 @@ record Kill(PaymentSystem system, NetworkFaults network, Holds holds, Broker bro
         // A consumer has one transaction at a time, so all events must reach it in one fetch.
         group.forEach(system::pause);
         try {
-            Await.holds(OPEN_FETCH, () -> false);
+            Await.holds(PaymentSystem.OPEN_FETCH, () -> false);
             holds.cue(events);
             await(events, trial -> broker.has(List.of(trial.input)));
         } finally {

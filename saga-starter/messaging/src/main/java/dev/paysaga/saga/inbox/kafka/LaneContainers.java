@@ -46,7 +46,7 @@ record LaneContainers(
 
     /**
      * The broker answers an empty fetch after this time; it answers at once when there is an event. A longer one would delay the end of
-     * a consumer, whose last request waits behind the fetch.
+     * a consumer, whose last request waits behind the fetch. The chaos tests rely on less than two seconds.
      */
     private static final String FETCH_MAX_WAIT_MS = "1750";
 
