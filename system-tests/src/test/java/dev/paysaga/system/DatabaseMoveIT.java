@@ -176,6 +176,8 @@ final class DatabaseMoveIT {
 
     /** @param copy fills the newest server, which is then running at the other port */
     private void assertHarmless(Step copy) throws Exception {
+        // Two moves from the same recovery point share their work order.
+        until(() -> number("select count(*) from work_orders, recovery_fence where opened_at > since") == 0);
         long healed = number("select healed_rows from relay_state");
         long reported = number("select count(*) from work_orders where detail like '%simply close it%'");
         var restart = new int[1];
