@@ -37,7 +37,12 @@ final class UpgradedDemoIT {
         String after;
         try {
             after = paysaga.succeed("demo");
-            assertThatOtherSendersAreAppliedAndReportedOnce(paysaga);
+            // Installations check the senders if 0.7.0 or a later release created them.
+            if (Release.all().indexOf(release) < Release.all().indexOf(Release.of("0.7.0"))) {
+                assertThatOtherSendersAreAppliedAndReportedOnce(paysaga);
+            } else {
+                assertThat(publishAsOtherSender(paysaga).output()).contains("Only order-service publishes");
+            }
         } finally {
             paysaga.discard();
         }
@@ -48,7 +53,7 @@ final class UpgradedDemoIT {
                 .isGreaterThanOrEqualTo(2 * reconciledOrders(before));
     }
 
-    private static void assertThatOtherSendersAreAppliedAndReportedOnce(CommandLine paysaga) {
+    private static CommandLine.Result publishAsOtherSender(CommandLine paysaga) {
         String canceled = Services.json(Map.of(
                 "type",
                 "OrderCanceled",
@@ -58,10 +63,13 @@ final class UpgradedDemoIT {
                 "other-sender",
                 "reason",
                 "TIMED_OUT"));
+        return paysaga.program("bash", "-c", "./paysaga publish order.compensations - <<< \"$0$0\"", canceled);
+    }
+
+    private static void assertThatOtherSendersAreAppliedAndReportedOnce(CommandLine paysaga) {
         Databases databases = paysaga.stack().databases();
 
-        CommandLine.Result result =
-                paysaga.program("bash", "-c", "./paysaga publish order.compensations - <<< \"$0$0\"", canceled);
+        CommandLine.Result result = publishAsOtherSender(paysaga);
 
         assertThat(result.code()).as(result.output()).isZero();
         Awaitility.await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
