@@ -150,10 +150,7 @@ public final class ConsumerConfiguration {
             OpenTopicCheck openTopics) {
         return new PeriodicTask("saga-gap-check", Duration.ofSeconds(1), FirstRun.AFTER_INTERVAL, () -> {
             if (consumers.isListening() || consumers.lanes().isEmpty()) {
-                gaps.check(creation.topics(), () -> {
-                    creation.runIfAnyIsMissing(states);
-                    openTopics.runIfDue();
-                });
+                gaps.check(creation.topics(), () -> creation.runIfAnyIsMissing(states), openTopics::run);
             }
         });
     }

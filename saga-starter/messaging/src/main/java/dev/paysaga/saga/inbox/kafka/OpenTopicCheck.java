@@ -3,7 +3,6 @@ package dev.paysaga.saga.inbox.kafka;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.wire.internal.TopicRetention;
 import dev.paysaga.wire.internal.TopicStates;
-import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,14 +13,11 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenTopicCheck {
 
-    private static final Duration INTERVAL = Duration.ofHours(1);
-
     private static final Logger log = LoggerFactory.getLogger(OpenTopicCheck.class);
 
     private final SagaProperties saga;
     private final List<String> topics;
     private final TopicStates states;
-    private long next = System.nanoTime();
 
     /** @param topics the open ones that this service consumes */
     OpenTopicCheck(SagaProperties saga, List<String> topics, TopicStates states) {
@@ -30,9 +26,8 @@ final class OpenTopicCheck {
         this.states = states;
     }
 
-    /** To be called by one thread. After a failure, the check remains due. */
-    void runIfDue() {
-        if (topics.isEmpty() || System.nanoTime() - next < 0) {
+    void run() {
+        if (topics.isEmpty()) {
             return;
         }
 
@@ -40,6 +35,5 @@ final class OpenTopicCheck {
             topic.outlastsInbox(saga.outbox().retention(), saga.inbox().retention())
                     .ifPresent(log::warn);
         }
-        next = System.nanoTime() + INTERVAL.toNanos();
     }
 }
