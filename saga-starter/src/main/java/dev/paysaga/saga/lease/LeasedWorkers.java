@@ -23,8 +23,11 @@ public final class LeasedWorkers {
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** While no lease needs renewing and the last poll found nothing. Work of this replica ends the pause. */
+    /** Work of this replica ends the pause. */
     private static final Duration IDLE_POLL = Duration.ofSeconds(2);
+
+    /** Without any worker. The first retries of a failed request become due within this time. */
+    private static final Duration IDLE_AFTER = Duration.ofSeconds(10);
 
     /** Gathers what many commits make due. */
     private static final Duration SHORTEST_POLL = Duration.ofMillis(20);
@@ -104,6 +107,7 @@ public final class LeasedWorkers {
 
     private void poll() {
         long renewed = System.nanoTime();
+        long worked = renewed;
         try {
             while (!stopped) {
                 due.drainPermits();
@@ -118,7 +122,9 @@ public final class LeasedWorkers {
                     if (leased.size() == ROWS_PER_POLL) {
                         continue;
                     }
-                    if (leased.isEmpty() && workers.isEmpty()) {
+                    if (!leased.isEmpty() || !workers.isEmpty()) {
+                        worked = System.nanoTime();
+                    } else if (System.nanoTime() - worked > IDLE_AFTER.toNanos()) {
                         pause = IDLE_POLL;
                     }
                 } catch (RuntimeException e) {
