@@ -90,8 +90,8 @@ final class Publisher implements AutoCloseable {
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, UNLIMITED);
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (long) UNLIMITED);
         settings.put(ProducerConfig.RETRIES_CONFIG, UNLIMITED);
-        // Rows come in groups, several milliseconds apart. Those of a group share a request.
-        settings.put(ProducerConfig.LINGER_MS_CONFIG, 1);
+        // A wait here delays every hop of a saga. Under load, rows gather while the request before them is under way.
+        settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         // After an outage the producer reconnects soon after Kafka is back.
         settings.put(ProducerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 500L);
         settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, 500L);
