@@ -137,10 +137,12 @@ final class PublishedCards {
         change.close(CardCall.Kind.CAPTURE, true);
     }
 
-    /** The capture of an unwanted payment has no other event. */
+    /** Only an unwanted payment publishes what was taken. That may be the only trace of its capture, or of its cancellation. */
     private static void balance(PaymentBalanceChanged event, CardChange change) {
-        if (event.getTaken() > 0 && change.captured() == 0) {
-            captured(event.getTaken(), change);
+        if (event.getTaken() > 0) {
+            if (change.captured() == 0) {
+                captured(event.getTaken(), change);
+            }
             if (!change.isUnwanted()) {
                 UnwantedCards.cancel(change);
             }

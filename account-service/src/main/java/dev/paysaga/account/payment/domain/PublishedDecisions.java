@@ -80,14 +80,16 @@ public record PublishedDecisions(
         };
     }
 
-    /** Whether restoring this event gives its cause its whole effect. The balance that a refund request has changed does not plan the refund. */
+    /** Whether restoring this event gives its cause its whole effect. A balance does not show what an order has asked for, such as a refund. */
     public boolean completesCause(SpecificRecord published) {
         if (published instanceof WorkOrderOpened opened) {
             // Processed again, the command could record a payment that its operator was told not to make.
             return WorkOrderReactions.isRefusedAsUnverified(opened);
         }
-        return !(published instanceof WorkOrderResolved
-                || published instanceof PaymentBalanceChanged && cause instanceof RefundRequested);
+        if (published instanceof PaymentBalanceChanged) {
+            return cause == null || cause instanceof ResolveWorkOrder;
+        }
+        return !(published instanceof WorkOrderResolved);
     }
 
     /** The request for the hold, which names the payer. */

@@ -10,8 +10,11 @@ import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +74,52 @@ class CardDecisionsTest {
                 assertThat(restored.sendable()).doesNotContain("START");
             }
         }
+    }
+
+    /** A recovery skips the events whose effect it has restored, so it must restore all of that effect. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvFileSource(resources = "/card-decisions.csv", delimiter = '|')
+    void a_restore_from_any_point_forgets_no_event_that_it_skips(String given, String when) {
+        var lost = new CardStory().play(given).play(when);
+        for (int end = 1; end <= lost.decisions.size(); end++) {
+            for (int kept = 0; kept < end; kept++) {
+                var restored = new CardStory();
+                lost.decisions.subList(0, kept).forEach(restored::apply);
+                List<Decision> missing = lost.decisions.subList(kept, end);
+                List<SpecificRecord> unprocessed = missing.stream()
+                        .flatMap(decision -> Stream.ofNullable(lost.causes.get(decision)))
+                        .toList();
+                var skipped = new ArrayList<SpecificRecord>();
+                for (Decision decision : missing) {
+                    skipped.addAll(restored.restore(lost.causes.get(decision), decision.events(), unprocessed));
+                }
+                unprocessed.stream().filter(event -> !skipped.contains(event)).forEach(restored::receive);
+
+                assertThat(factsFromEvents(restored.payment))
+                        .as("%d of %d decisions kept", kept, end)
+                        .isEqualTo(factsFromEvents(missing.getLast().payment()));
+            }
+        }
+    }
+
+    @Test
+    void a_capture_is_refunded_if_a_restore_has_only_the_balance_that_its_cancellation_published() {
+        var lost = new CardStory().play("offered, CAPTURED 1000, cancel");
+        var restored = new CardStory();
+
+        lost.decisions.forEach(decision -> restored.restore(decision.events(), lost.received));
+
+        assertThat(restored.play("CAPTURED 1000").sendable()).isEqualTo("REFUND#0");
+    }
+
+    /** No inquiry can restore these. */
+    private static List<Card.Fact> factsFromEvents(Payment payment) {
+        if (payment.card() == null && payment.status() == Payment.Status.CANCELED) {
+            return List.of(Card.Fact.CANCELED);
+        }
+        return Stream.of(Card.Fact.CANCELED, Card.Fact.CONFIRMED)
+                .filter(fact -> payment.card() instanceof Card card && card.has(fact))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}: {1}")
