@@ -259,9 +259,10 @@ final class CardChange {
         return ++mismatches;
     }
 
+    /** A repeated cancellation leaves the balance alone: after a recovery, it lacks the refunds until the next inquiry. */
     void add(Card.Fact fact) {
+        concernsBalance |= fact == Card.Fact.CANCELED && !isUnwanted() || fact == Card.Fact.MISMATCH_WRITTEN_OFF;
         facts.add(fact);
-        concernsBalance |= fact == Card.Fact.CANCELED || fact == Card.Fact.MISMATCH_WRITTEN_OFF;
     }
 
     void remove(Card.Fact fact) {

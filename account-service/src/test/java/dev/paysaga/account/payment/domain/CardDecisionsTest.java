@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.provider.Outcome;
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;
 import dev.paysaga.events.WorkOrderOpened;
@@ -76,10 +77,10 @@ class CardDecisionsTest {
         }
     }
 
-    /** A recovery skips the events whose effect it has restored, so it must restore all of that effect. */
+    /** A recovery skips the events whose effect it has restored, and processes the others before an inquiry has completed the balance. */
     @ParameterizedTest(name = "{0}: {1}")
     @CsvFileSource(resources = "/card-decisions.csv", delimiter = '|')
-    void a_restore_from_any_point_forgets_no_event_that_it_skips(String given, String when) {
+    void a_restore_from_any_point_forgets_no_event_and_reports_no_incomplete_balance(String given, String when) {
         var lost = new CardStory().play(given).play(when);
         for (int end = 1; end <= lost.decisions.size(); end++) {
             for (int kept = 0; kept < end; kept++) {
@@ -93,11 +94,15 @@ class CardDecisionsTest {
                 for (Decision decision : missing) {
                     skipped.addAll(restored.restore(lost.causes.get(decision), decision.events(), unprocessed));
                 }
+                int recovered = restored.decisions.size();
                 unprocessed.stream().filter(event -> !skipped.contains(event)).forEach(restored::receive);
 
                 assertThat(factsFromEvents(restored.payment))
                         .as("%d of %d decisions kept", kept, end)
                         .isEqualTo(factsFromEvents(missing.getLast().payment()));
+                assertThat(restored.eventsSince(recovered))
+                        .as("%d of %d decisions kept", kept, end)
+                        .doesNotContain("Balance", "WorkOrder");
             }
         }
     }
@@ -110,6 +115,20 @@ class CardDecisionsTest {
         lost.decisions.forEach(decision -> restored.restore(decision.events(), lost.received));
 
         assertThat(restored.play("CAPTURED 1000").sendable()).isEqualTo("REFUND#0");
+    }
+
+    @Test
+    void a_command_is_processed_again_if_only_its_balance_was_published() {
+        var story = new CardStory().play("unrefundable");
+        var command = PaymentExamples.resolve(
+                story.workOrders.get(story.openWorkOrders().getFirst()), "PAY_OUT", null, null);
+        List<SpecificRecord> balance = new CardStory()
+                .play("unrefundable, resolve PAY_OUT").decisions.getLast().events().stream()
+                        .filter(PaymentBalanceChanged.class::isInstance)
+                        .toList();
+
+        assertThat(balance).hasSize(1);
+        assertThat(story.restore(command, balance, List.of(command))).isEmpty();
     }
 
     /** No inquiry can restore these. */
