@@ -259,9 +259,10 @@ final class CardChange {
         return ++mismatches;
     }
 
-    /** A repeated cancellation leaves the balance alone: after a recovery, it lacks the refunds until the next inquiry. */
+    /** Canceling an unwanted payment leaves its published balance alone: after a recovery, the refunds are missing until an inquiry. */
     void add(Card.Fact fact) {
-        concernsBalance |= fact == Card.Fact.CANCELED && !isUnwanted() || fact == Card.Fact.MISMATCH_WRITTEN_OFF;
+        boolean reported = isUnwanted() && published.version() > 0;
+        concernsBalance |= fact == Card.Fact.CANCELED && !reported || fact == Card.Fact.MISMATCH_WRITTEN_OFF;
         facts.add(fact);
     }
 

@@ -80,14 +80,15 @@ public record PublishedDecisions(
         };
     }
 
-    /** Whether restoring this event gives its cause its whole effect. A balance does not show what was asked for, such as a refund. */
+    /** Whether restoring this event gives its cause its whole effect. A balance does not show what an order has asked for, such as a refund. */
     public boolean completesCause(SpecificRecord published) {
         if (published instanceof WorkOrderOpened opened) {
             // Processed again, the command could record a payment that its operator was told not to make.
             return WorkOrderReactions.isRefusedAsUnverified(opened);
         }
         if (published instanceof PaymentBalanceChanged) {
-            return all(WorkOrderResolved.class, together).findAny().isPresent() && cause instanceof ResolveWorkOrder;
+            // It restores an answer about a refund. Processed again, that command would also answer the next question.
+            return cause instanceof ResolveWorkOrder;
         }
         return !(published instanceof WorkOrderResolved);
     }

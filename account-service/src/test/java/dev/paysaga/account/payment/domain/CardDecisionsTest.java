@@ -118,7 +118,7 @@ class CardDecisionsTest {
     }
 
     @Test
-    void a_command_is_processed_again_if_only_its_balance_was_published() {
+    void a_command_is_not_processed_again_if_only_its_balance_was_published() {
         var story = new CardStory().play("unrefundable");
         var command = PaymentExamples.resolve(
                 story.workOrders.get(story.openWorkOrders().getFirst()), "PAY_OUT", null, null);
@@ -128,7 +128,7 @@ class CardDecisionsTest {
                         .toList();
 
         assertThat(balance).hasSize(1);
-        assertThat(story.restore(command, balance, List.of(command))).isEmpty();
+        assertThat(story.restore(command, balance, List.of(command))).containsExactly(command);
     }
 
     /** No inquiry can restore these. */
