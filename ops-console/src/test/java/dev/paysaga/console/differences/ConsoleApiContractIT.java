@@ -3,6 +3,7 @@ package dev.paysaga.console.differences;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testkit.api.ApiContract;
@@ -20,6 +21,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -44,6 +46,10 @@ class ConsoleApiContractIT {
     @Autowired
     private List<MessageListenerContainer> recorders;
 
+    @Autowired
+    @Qualifier("sagaGapCheck")
+    private PeriodicTask gapCheck;
+
     @LocalServerPort
     private int port;
 
@@ -59,6 +65,7 @@ class ConsoleApiContractIT {
     /** Other writers would hide what a refused request writes. */
     @BeforeEach
     void stop_all_other_writers() {
+        gapCheck.stop();
         recorders.forEach(MessageListenerContainer::stop);
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> reconciliations.latest().isPresent());
