@@ -16,8 +16,10 @@ import dev.paysaga.account.recovery.AccountRecovery;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.events.WorkOrderOpened;
+import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.saga.recovery.DatabaseReplaced;
 import dev.paysaga.saga.recovery.LostHistory;
@@ -27,6 +29,7 @@ import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
+import dev.paysaga.sandbox.TestMethod;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.wire.ConfluentWire;
 import java.lang.reflect.InvocationHandler;
@@ -268,16 +271,7 @@ class CardWorkersIT extends CardTestBase {
         stripe.callbacks(CallbackMode.LOST);
         poll(refund(order, "R1", "EUR", 300));
         awaitBalance(700);
-        List<PublishedEvent> published = jdbc.sql("""
-                select id, (headers ->> 'paysaga_causation_id')::uuid, payload from outbox where aggregate_id = ? order by seq
-                """)
-                .param(order.toString())
-                .query((row, n) -> new PublishedEvent(
-                        row.getObject(1, UUID.class),
-                        row.getObject(2, UUID.class),
-                        Instant.EPOCH,
-                        wire.decode(row.getBytes(3))))
-                .list();
+        List<PublishedEvent> published = outboxOf(order);
         poll(refund(order, "R2", "EUR", 200));
         awaitBalance(500);
         stripe.failNext(Operation.REFUND, SandboxFault.STORED_500_EXECUTED, Duration.ofHours(30));
@@ -314,6 +308,59 @@ class CardWorkersIT extends CardTestBase {
         assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(refundRequests);
         assertThat(stripe.books().payments()).hasSize(1);
         assertLedgerBalances();
+    }
+
+    @Test
+    void a_refund_that_staff_have_paid_is_not_sent_again_if_only_its_balance_was_published() {
+        UUID order = offered();
+        stripe.pay(page(order), TestMethod.IDEAL_NO_REFUND);
+        awaitStatus(order, "CAPTURED");
+        poll(new OrderConfirmed(order, merchant), refund(order, "R1", "EUR", 300));
+        eventually(() -> assertThat(openWorkOrders(order)).hasSize(1));
+        post(OPS, "/v1/work-orders/" + openWorkOrders(order).getFirst() + "/resolution", "{'action': 'PAY_OUT'}")
+                .expectStatus()
+                .isOk();
+        workers.stop();
+        List<PublishedEvent> all = outboxOf(order);
+        List<PublishedEvent> published = all.stream()
+                .filter(event -> !(event.body() instanceof WorkOrderResolved))
+                .toList();
+        lose(order);
+        jdbc.sql("delete from work_orders where aggregate_id = ?").param(order).update();
+        jdbc.sql("delete from outbox where aggregate_id = ?")
+                .param(order.toString())
+                .update();
+        register(admin, stripe).expectStatus().isCreated();
+
+        transaction.executeWithoutResult(status -> recovery.restore(List.of(
+                new LostHistory(order.toString(), published, Map.of(newOrder(), byCard(order, merchant, 1000))))));
+
+        assertThat(openWorkOrders(order)).isEmpty();
+        assertThat(outboxOf(order))
+                .extracting(PublishedEvent::id)
+                .containsExactly(all.get(all.size() - 2).id(), all.getLast().id());
+        replay(new OrderConfirmed(order, merchant), refund(order, "R1", "EUR", 300));
+        poll(new RefundRequested(order, merchant, "R2", "EUR", 300L, null, List.of(), null, Map.of("R1", 300L), null));
+        workers.start();
+        eventually(() -> assertThat(payment(order).path("refunds").findValuesAsString("reason"))
+                .contains("REFUNDED_ELSEWHERE"));
+        assertThat(merchantBalance()).isEqualTo(700);
+        assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
+        assertThat(openWorkOrders(order)).isEmpty();
+        assertLedgerBalances();
+    }
+
+    private List<PublishedEvent> outboxOf(UUID order) {
+        return jdbc.sql("""
+                select id, (headers ->> 'paysaga_causation_id')::uuid, payload from outbox where aggregate_id = ? order by seq
+                """)
+                .param(order.toString())
+                .query((row, n) -> new PublishedEvent(
+                        row.getObject(1, UUID.class),
+                        row.getObject(2, UUID.class),
+                        Instant.EPOCH,
+                        wire.decode(row.getBytes(3))))
+                .list();
     }
 
     private void lose(UUID order) {

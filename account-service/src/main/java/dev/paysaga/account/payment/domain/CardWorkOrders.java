@@ -129,7 +129,7 @@ public final class CardWorkOrders {
         }
         var change = new CardChange(payment, accounts);
         ResolutionAction action = ResolutionAction.of(command.getAction());
-        String chosen = command.getRefundNo() == null ? null : Names.normalized(command.getRefundNo());
+        String chosen = chosenRefund(command);
         Subject covered = workOrder.kind() == Kind.REFUND_OWED
                         && chosen != null
                         && change.debts().owed().get(chosen) instanceof Long part
@@ -160,6 +160,10 @@ public final class CardWorkOrders {
                 (chosen != null && workOrder.kind().choosesRefund() ? workOrder.narrowedTo(chosen, covered) : workOrder)
                         .resolvedBy(command));
         return change.decision();
+    }
+
+    static @Nullable String chosenRefund(ResolveWorkOrder command) {
+        return command.getRefundNo() == null ? null : Names.normalized(command.getRefundNo());
     }
 
     private static void requireFitsBalance(

@@ -37,6 +37,10 @@ public record Decision(
         return new Decision(payment, accounts, append(transfers, transfer), workOrders, events);
     }
 
+    Decision announcing(SpecificRecord event) {
+        return new Decision(payment, accounts, transfers, workOrders, append(events, event));
+    }
+
     /** Also opens this work order. */
     Decision opening(AccountWorkOrder workOrder) {
         return new Decision(

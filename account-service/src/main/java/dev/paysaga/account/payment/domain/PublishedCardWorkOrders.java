@@ -71,12 +71,7 @@ final class PublishedCardWorkOrders {
         } else if (Debts.open(change) instanceof AccountWorkOrder debt && id.equals(debt.id())) {
             change.put(debt.resolved(resolution));
             if (action == ResolutionAction.PAY_OUT) {
-                // It may have covered only one refund. The balance is in another topic, and may be restored later.
-                long paid = lost.balance()
-                        .map(after ->
-                                after.getPaidElsewhere() - change.balance().paidElsewhere())
-                        .orElse(Debts.last(change).owedToPayer());
-                Debts.postPayOut(paid, change);
+                PublishedPayOuts.fromResolution(event, lost, change);
             } else {
                 Debts.close(change); // PaymentBalanceChanged restores what a WRITE_OFF has changed
             }

@@ -73,7 +73,12 @@ final class PublishedCards {
             }
             case PaymentCaptured e -> captured(e.getAmount(), change);
             case PaymentBalanceChanged e
-            when change.card().published().version() < e.getVersion() -> balance(e, change);
+            when change.card().published().version() < e.getVersion() -> {
+                balance(e, change);
+                if (PublishedPayOuts.fromBalance(e, lost, change) instanceof WorkOrderResolved unpublished) {
+                    return change.silentDecision().announcing(e).announcing(unpublished);
+                }
+            }
             case PaymentVoided e -> {
                 UnwantedCards.cancel(change);
                 change.add(Card.Fact.VOIDED);
@@ -200,14 +205,18 @@ final class PublishedCards {
                     null,
                     PaymentWorkOrders.subject(change.before(), amount, null)));
         } else if (event.getWorkOrderId().equals(nextRefund)) {
-            PaymentRefund cancel = change.refund(UnwantedCards.CANCEL);
-            if (cancel != null
-                    && change.call(CardCall.Kind.REFUND, UnwantedCards.CANCEL)
-                            .filter(CardCall::open)
-                            .isPresent()) {
-                CardRefunds.markFailed(cancel, Reasons.PROVIDER_REFUSED, change);
-            }
-            UnwantedCards.suspend(amount, change);
+            suspendRefund(amount, change);
         }
+    }
+
+    static void suspendRefund(long amount, CardChange change) {
+        PaymentRefund cancel = change.refund(UnwantedCards.CANCEL);
+        if (cancel != null
+                && change.call(CardCall.Kind.REFUND, UnwantedCards.CANCEL)
+                        .filter(CardCall::open)
+                        .isPresent()) {
+            CardRefunds.markFailed(cancel, Reasons.PROVIDER_REFUSED, change);
+        }
+        UnwantedCards.suspend(amount, change);
     }
 }

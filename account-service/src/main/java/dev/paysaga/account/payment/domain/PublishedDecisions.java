@@ -120,9 +120,9 @@ public record PublishedDecisions(
                         namedAccount(e)));
     }
 
-    /** The balance after the decision; empty if that did not change it. */
-    Optional<PaymentBalanceChanged> balance() {
-        return all(PaymentBalanceChanged.class, together).findFirst();
+    /** The decision's events of this type, as far as Kafka has them. */
+    <T> Stream<T> published(Class<T> type) {
+        return all(type, together);
     }
 
     /** A command names no account to pay out of the ledger. */

@@ -95,9 +95,12 @@ final class UnwantedCards {
 
     static void suspendOwed(CardChange change) {
         long owed = Math.max(0, kept(change) + suspended(change));
-        if (owed == suspended(change)) {
-            return;
+        if (owed != suspended(change)) {
+            replaceSuspended(owed, change);
         }
+    }
+
+    static void replaceSuspended(long owed, CardChange change) {
         for (PaymentRefund refund : change.refunds()) {
             if (refund.status() == PaymentRefund.Status.SUSPENDED) {
                 release(refund, ResolutionAction.RETURN, SELF, change);

@@ -17,6 +17,7 @@ import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.OrderPayment;
 import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.events.RefundRequested;
+import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.StockReserved;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -56,11 +57,14 @@ final class CardStory {
     final List<Decision> decisions = new ArrayList<>();
     final List<SpecificRecord> received = new ArrayList<>();
     final Map<Decision, SpecificRecord> causes = new IdentityHashMap<>();
+    final Map<Decision, ResolveWorkOrder> commands = new IdentityHashMap<>();
+    final Map<Decision, @Nullable Snapshot> lastReported = new IdentityHashMap<>();
     final Map<UUID, AccountWorkOrder> workOrders = new LinkedHashMap<>();
     Payment payment = Payment.unseen(ORDER);
     PaymentAccounts accounts = new PaymentAccounts(null, PaymentExamples.merchantAccount("OPEN"));
     Instant now = PaymentExamples.NOW;
 
+    private @Nullable Snapshot atProvider;
     private Snapshot.@Nullable Review review;
     private Duration debitRefundDelay = Duration.ZERO;
     private Instant restoredAt = Instant.MIN;
@@ -150,12 +154,14 @@ final class CardStory {
                         .filter(AccountWorkOrder::isOpen)
                         .findFirst()
                         .orElseThrow();
-                apply(WorkOrderReactions.resolve(
-                        PaymentExamples.resolve(open, words[1], null, null), open, payment, accounts));
+                var command = PaymentExamples.resolve(open, words[1], words.length > 2 ? words[2] : null, null);
+                apply(WorkOrderReactions.resolve(command, open, payment, accounts));
+                commands.put(decisions.getLast(), command);
             }
             default -> {
                 apply(CardCalls.beforeSnapshot(payment, accounts, rules()));
-                apply(CardSnapshots.on(snapshot(words).withReview(review), payment, accounts, now, debitRefundDelay));
+                atProvider = snapshot(words).withReview(review);
+                apply(CardSnapshots.on(atProvider, payment, accounts, now, debitRefundDelay));
             }
         }
     }
@@ -178,6 +184,7 @@ final class CardStory {
 
     void apply(Decision decision) {
         decisions.add(decision);
+        lastReported.put(decision, atProvider);
         payment = decision.payment();
         decision.workOrders().forEach(workOrder -> workOrders.put(workOrder.id(), workOrder));
     }
