@@ -11,6 +11,7 @@ import dev.paysaga.account.payment.PaymentBatches;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
+import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.account.payment.domain.PublishedDecisions;
 import dev.paysaga.account.suspense.AssignedShares;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
@@ -22,6 +23,7 @@ import dev.paysaga.events.LineShares;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;
 import dev.paysaga.events.PostToSuspense;
+import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.events.WorkOrderOpened;
@@ -257,6 +259,14 @@ public final class AccountRecovery implements DecisionRecovery {
                         + "; resolve it the same way again"
                         + (workOrder == null ? "" : ". " + workOrder.detail());
             }
+            case RefundCompleted completed
+            when locked.payment(orderId(step))
+                    .refund(completed.getRefundNo())
+                    .filter(refund -> refund.status() == PaymentRefund.Status.SUSPENDED)
+                    .isPresent() ->
+                "Staff had resolved the work order of refund " + completed.getRefundNo() + " of "
+                        + Amounts.format(completed.getAmount(), completed.getCurrency())
+                        + " with RETRY or PAY_OUT. Resolve it the same way again, and send no money a second time";
             default ->
                 event.getSchema().getName()
                         + (event.hasField("refundNo") ? " " + event.get("refundNo") : "")

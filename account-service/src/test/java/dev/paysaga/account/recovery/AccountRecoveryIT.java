@@ -227,8 +227,7 @@ class AccountRecoveryIT extends AccountTestBase {
                 .anyMatch(detail -> detail.contains("PAY_OUT of 2.50 EUR to " + merchant + "/t"));
     }
 
-    @Test
-    void a_resolution_is_restored_if_only_its_first_event_was_published() {
+    private LostHistory losePayOutOfRefund() {
         openAccounts("EUR", 600);
         UUID order = newOrder();
         poll(reserved(order, "EUR", 600), new OrderConfirmed(order, merchant));
@@ -236,8 +235,25 @@ class AccountRecoveryIT extends AccountTestBase {
         poll(refund(order, "R", "EUR", 250));
         dueRefunds.retry(100);
         dueRefunds.retry(100);
-        LostHistory lost = lose(() -> receive(resolve(openWorkOrders(order).getFirst(), order, "PAY_OUT")))
+        return lose(() -> receive(resolve(openWorkOrders(order).getFirst(), order, "PAY_OUT")))
                 .getFirst();
+    }
+
+    @Test
+    void staff_are_told_not_to_pay_again_if_only_the_refund_of_a_resolution_over_http_was_published() {
+        LostHistory lost = losePayOutOfRefund();
+
+        restore(List.of(new LostHistory(lost.key(), lost.published().subList(0, 1), Map.of())));
+
+        assertThat(details("NOT_RECOVERED"))
+                .singleElement()
+                .asString()
+                .contains("refund R of 2.50 EUR with RETRY or PAY_OUT", "send no money a second time");
+    }
+
+    @Test
+    void a_resolution_is_restored_if_only_its_first_event_was_published() {
+        LostHistory lost = losePayOutOfRefund();
 
         restore(List.of(new LostHistory(lost.key(), lost.published().subList(0, 1), lost.received())));
 

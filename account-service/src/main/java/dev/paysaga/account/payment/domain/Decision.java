@@ -37,8 +37,8 @@ public record Decision(
         return new Decision(payment, accounts, append(transfers, transfer), workOrders, events);
     }
 
-    Decision announcing(SpecificRecord event) {
-        return new Decision(payment, accounts, transfers, workOrders, append(events, event));
+    Decision announcing(List<SpecificRecord> instead) {
+        return new Decision(payment, accounts, transfers, workOrders, instead);
     }
 
     /** Also opens this work order. */

@@ -75,9 +75,7 @@ final class PublishedCards {
             case PaymentBalanceChanged e
             when change.card().published().version() < e.getVersion() -> {
                 balance(e, change);
-                if (PublishedPayOuts.fromBalance(e, lost, change) instanceof WorkOrderResolved unpublished) {
-                    return change.silentDecision().announcing(e).announcing(unpublished);
-                }
+                return PublishedPayOuts.fromBalance(e, lost, change);
             }
             case PaymentVoided e -> {
                 UnwantedCards.cancel(change);

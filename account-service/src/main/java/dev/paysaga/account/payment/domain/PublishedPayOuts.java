@@ -1,18 +1,21 @@
 package dev.paysaga.account.payment.domain;
 
+import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.account.suspense.domain.ResolutionAction;
 import dev.paysaga.events.PaymentBalanceChanged;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderOpened;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.events.WorkOrderSubject;
 import dev.paysaga.saga.ImpossibleTransition;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
 
 /**
  * Restores what staff have paid to the payer of a card order. Such a decision publishes a balance and a resolution, to different topics,
@@ -20,53 +23,64 @@ import org.jspecify.annotations.Nullable;
  */
 final class PublishedPayOuts {
 
-    private static final String PAY_OUT = ResolutionAction.PAY_OUT.name();
-
     private PublishedPayOuts() {}
 
-    /** @return the resolution, which is still to be published; null if the balance shows no new payment, or has its resolution */
-    static @Nullable WorkOrderResolved fromBalance(
-            PaymentBalanceChanged event, PublishedDecisions lost, CardChange change) {
+    /** Ends the change. The decision announces the resolution if Kafka lacks it. */
+    static Decision fromBalance(PaymentBalanceChanged event, PublishedDecisions lost, CardChange change) {
         long paid = event.getPaidElsewhere() - change.balance().paidElsewhere();
-        if (paid <= 0
-                || lost.published(WorkOrderResolved.class)
-                        .anyMatch(resolved -> resolved.getAction().equals(PAY_OUT))) {
-            return null;
+        if (paid <= 0) {
+            return change.silentDecision();
         }
         String actor = lost.resolution().map(ResolveWorkOrder::getActor).orElse("account");
-        AccountWorkOrder resolved = (change.isUnwanted() ? fromSuspense(paid, actor, change) : ofDebt(paid, change))
-                .resolved(new AccountWorkOrder.Resolution(PAY_OUT, actor, "restored from the payment's balance"));
-        change.put(resolved);
-        return resolved.resolvedEvent();
+        AccountWorkOrder workOrder = change.isUnwanted() ? fromSuspense(paid, actor, change) : ofDebt(paid, change);
+        change.put(workOrder.resolved(new AccountWorkOrder.Resolution(ResolutionAction.PAY_OUT.name(), actor, null)));
+        Decision decision = change.silentDecision();
+        // The balance of a later decision can be restored first. Events would make its cause count as processed.
+        if (lost.published(WorkOrderResolved.class).findAny().isPresent()
+                || lost.cause() != null && !(lost.cause() instanceof ResolveWorkOrder)) {
+            return decision;
+        }
+        return decision.announcing(Stream.<SpecificRecord>concat(
+                        Stream.of(event),
+                        decision.workOrders().stream()
+                                .filter(changed -> !changed.isOpen())
+                                .map(AccountWorkOrder::resolvedEvent))
+                .toList());
     }
 
-    /** Kafka may also lack the opening of the work order. */
+    /** Kafka may also lack the opening of the work order, or its replacement. */
     private static AccountWorkOrder fromSuspense(long paid, String actor, CardChange change) {
-        if (suspended(change).isEmpty()) {
+        long suspended = UnwantedCards.suspended(change);
+        if (suspended == 0) {
             PublishedCards.suspendRefund(paid, change);
-        }
-        PaymentRefund refund = suspended(change).orElseThrow();
-        if (refund.amount() != paid) {
+        } else if (suspended != paid) {
             UnwantedCards.replaceSuspended(paid, change);
-            refund = suspended(change).orElseThrow();
         }
+        PaymentRefund refund = change.refunds().stream()
+                .filter(kept -> kept.status() == PaymentRefund.Status.SUSPENDED)
+                .findFirst()
+                .orElseThrow();
         UnwantedCards.release(refund, ResolutionAction.PAY_OUT, actor, change);
         return CardWorkOrders.refundSuspended(change.before(), refund);
     }
 
-    private static Optional<PaymentRefund> suspended(CardChange change) {
-        return change.refunds().stream()
-                .filter(refund -> refund.status() == PaymentRefund.Status.SUSPENDED)
-                .findFirst();
-    }
-
+    /** The same for a debt, whose number the payment has. Release 0.5.0 published no numbers. */
     private static AccountWorkOrder ofDebt(long paid, CardChange change) {
-        if (Debts.open(change) == null) {
-            change.put(new Card.Debt(Debts.last(change).number() + 1, Kind.REFUND_OWED, paid, true));
+        Card.Debt last = Debts.last(change);
+        String prefix = RefundKind.PAID_ELSEWHERE.number("");
+        int number = change.card().purposes().refunds().stream()
+                .map(RefundPurpose::refundNo)
+                .filter(refundNo -> refundNo.startsWith(prefix) && change.refund(refundNo) == null)
+                .map(refundNo -> Integer.valueOf(refundNo.substring(prefix.length())))
+                .findFirst()
+                .orElse(last.open() ? last.number() : last.number() + 1);
+        if (number != last.number() && Debts.open(change) instanceof AccountWorkOrder replaced) {
+            change.put(replaced.settled("the amount has changed"));
         }
-        AccountWorkOrder workOrder = Objects.requireNonNull(Debts.open(change));
+        var debt = new Card.Debt(number, Kind.REFUND_OWED, paid, true);
+        change.put(debt);
         Debts.postPayOut(paid, change);
-        return workOrder;
+        return Debts.workOrder(debt, change.before());
     }
 
     /**
@@ -77,34 +91,37 @@ final class PublishedPayOuts {
     static void fromResolution(WorkOrderResolved event, PublishedDecisions lost, CardChange change) {
         if (lost.published(PaymentBalanceChanged.class).findFirst().orElse(null)
                 instanceof PaymentBalanceChanged after) {
-            Debts.postPayOut(after.getPaidElsewhere() - change.balance().paidElsewhere(), change);
+            long paid = after.getPaidElsewhere() - change.balance().paidElsewhere();
+            if (paid > 0) {
+                Debts.postPayOut(paid, change);
+            } else {
+                Debts.close(change);
+            }
             return;
         }
         long debt = Debts.last(change).owedToPayer();
-        Map<String, Long> owed = change.debts().owed();
-        Optional<Long> paidPart = lost.published(WorkOrderOpened.class)
-                .filter(rest -> rest.getKind().equals(Kind.REFUND_OWED.name()))
+        // Otherwise Kafka also lacks the failure of a refund.
+        boolean explained = debt == change.balance().unsettled();
+        Map<String, Long> owed = explained ? change.debts().owed() : Map.of();
+        long rest = lost.published(WorkOrderOpened.class)
+                .filter(next -> next.getKind().equals(Kind.REFUND_OWED.name()))
                 .findFirst()
                 .map(WorkOrderOpened::getSubject)
                 .map(WorkOrderSubject::getAmount)
-                .map(rest -> debt - rest);
-        if (lost.cause() instanceof ResolveWorkOrder command
-                && debt == change.balance().unsettled()) {
+                .orElse(0L);
+        if (explained && lost.cause() instanceof ResolveWorkOrder command) {
             Debts.payOut(CardWorkOrders.chosenRefund(command), change);
-        } else if (paidPart.isPresent()) {
-            payPart(paidPart.get(), owed, change);
-        } else if (owed.size() > 1) {
+        } else if (rest >= debt || rest == 0 && owed.size() > 1) {
             throw new ImpossibleTransition("a debt of several refunds, of which staff may have paid only one", event);
         } else {
-            Debts.postPayOut(debt, change);
+            List<String> fitting = owed.keySet().stream()
+                    .filter(refundNo -> Objects.equals(owed.get(refundNo), debt - rest))
+                    .toList();
+            if (fitting.size() == 1) {
+                Debts.payOut(fitting.getFirst(), change);
+            } else {
+                Debts.payOutUnclear(debt - rest, change);
+            }
         }
-    }
-
-    /** Of two refunds with that amount, either leaves the same debt. */
-    private static void payPart(long paid, Map<String, Long> owed, CardChange change) {
-        owed.entrySet().stream()
-                .filter(part -> part.getValue() == paid)
-                .findFirst()
-                .ifPresentOrElse(part -> Debts.payOut(part.getKey(), change), () -> Debts.postPayOut(paid, change));
     }
 }

@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.ImpossibleTransition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A database can lose a decision about a card payment of which Kafka has only some events, because they go to different topics. */
 class PartlyPublishedTest {
@@ -81,33 +85,85 @@ class PartlyPublishedTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvFileSource(resources = "/card-decisions.csv", delimiter = '|')
-    void what_staff_have_paid_is_restored_without_any_event_about_work_orders(String given, String when) {
+    void a_pay_out_is_restored_without_any_event_about_work_orders_also_a_second_time(String given, String when) {
         var lost = new CardStory().play(given).play(when);
-        if (!(lost.payment.card() instanceof Card card && card.snapshot() instanceof Snapshot shown)) {
-            return;
-        }
-        String missing = CATALOG.topicOf(WorkOrderResolved.class);
-        inquire(lost, shown);
         for (int kept = 0; kept < lost.decisions.size(); kept++) {
             CardStory restored = upTo(kept, lost);
-            for (Decision decision : lost.decisions.subList(kept, lost.decisions.size())) {
-                restored.restore(
-                        decision.events().stream()
-                                .filter(event -> !topic(event).equals(missing))
-                                .toList(),
-                        lost.received);
+            CardStory again = upTo(kept, lost);
+            for (List<SpecificRecord> published : without(WorkOrderResolved.class, kept, lost)) {
+                int before = restored.decisions.size();
+                restored.restore(published, lost.received);
+                List<SpecificRecord> announced = restored.decisions.stream()
+                        .skip(before)
+                        .flatMap(decision -> decision.events().stream())
+                        .toList();
+                again.restore(announced.isEmpty() ? published : announced, lost.received);
             }
 
-            assertThat(restored.payment.balance().paidElsewhere())
-                    .as("%d decisions kept", kept)
-                    .isEqualTo(lost.payment.balance().paidElsewhere());
-            if (lost.payment.balance().paidElsewhere() > 0) {
-                lost.received.forEach(restored::receive);
-                inquire(restored, shown);
-                assertThat(money(restored)).as("%d decisions kept", kept).isEqualTo(money(lost));
-                assertThat(openAmounts(restored)).as("%d decisions kept", kept).isEqualTo(openAmounts(lost));
+            for (CardStory story : List.of(restored, again)) {
+                if (finish(story, lost)) {
+                    assertThat(money(story)).as("%d decisions kept", kept).isEqualTo(money(lost));
+                    assertThat(openAmounts(story)).as("%d decisions kept", kept).isEqualTo(openAmounts(lost));
+                    assertThat(story.payment.debts().owed())
+                            .isEqualTo(lost.payment.debts().owed());
+                }
             }
         }
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            refunding, refused, CAPTURED 1000                                | resolve PAY_OUT
+            refunding, CAPTURED 1000 r:300:PENDING, CAPTURED 1000 r:300:FAILED | resolve PAY_OUT
+            """)
+    void a_retry_waits_for_staff_if_kafka_has_a_pay_out_and_not_the_failure_before_it(String given, String when) {
+        var lost = new CardStory().play(given).play(when);
+        int paid = new CardStory().play("refunding").decisions.size();
+        CardStory restored = upTo(paid, lost);
+        without(PaymentBalanceChanged.class, paid, lost).forEach(published -> restored.restore(published, List.of()));
+
+        restored.play("CAPTURED 1000 r:300:FAILED, refund s 300, CAPTURED 1000 r:300:FAILED");
+
+        assertThat(restored.sendable()).isEmpty();
+        assertThat(openAmounts(restored)).containsExactly("REFUND_UNCLEAR 300");
+        restored.play(
+                "resolve RETRY r, resolve RETRY r, CAPTURED 1000 r:300:FAILED, hours 0, CAPTURED 1000 r:300:FAILED");
+        assertThat(money(restored)).isEqualTo(List.of("700", 300L, false));
+        assertThat(restored.openWorkOrders()).isEmpty();
+    }
+
+    @Test
+    void a_request_is_processed_again_if_its_balance_restores_an_earlier_pay_out() {
+        var lost = new CardStory().play("refunding, refused, CAPTURED 1000");
+        CardStory restored = upTo(lost.decisions.size(), lost);
+        Decision later = lost.play("resolve PAY_OUT, refund s 200").decisions.getLast();
+        List<SpecificRecord> balance = later.events().subList(0, 1);
+        int before = restored.decisions.size();
+
+        assertThat(restored.restore(lost.causes.get(later), balance, List.of())).isEmpty();
+        assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(300);
+        assertThat(restored.eventsSince(before)).isEmpty();
+    }
+
+    /** The events of each lost decision, without the topic of this type. */
+    private static List<List<SpecificRecord>> without(Class<?> type, int kept, CardStory lost) {
+        return lost.decisions.stream()
+                .skip(kept)
+                .map(decision -> decision.events().stream()
+                        .filter(event -> !topic(event).equals(CATALOG.topicOf(type)))
+                        .toList())
+                .toList();
+    }
+
+    /** @return whether staff have paid anything */
+    private static boolean finish(CardStory restored, CardStory lost) {
+        long paid = lost.payment.balance().paidElsewhere();
+        assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(paid);
+        if (paid > 0) {
+            lost.received.forEach(restored::receive);
+            inquire(restored, Objects.requireNonNull(lost.payment.requireCard().snapshot()));
+        }
+        return paid > 0;
     }
 
     private static CardStory upTo(int decisions, CardStory all) {

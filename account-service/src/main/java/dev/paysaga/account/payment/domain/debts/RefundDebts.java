@@ -142,6 +142,11 @@ public final class RefundDebts {
         return with(Stream.of(RefundPurpose.of(number, amount, parts, Basis.STATED, true)));
     }
 
+    public RefundDebts paidForUnknown(String number, long amount) {
+        return with(Stream.of(
+                RefundPurpose.of(number, amount, Map.of(), Basis.ASSUMED, true).asUnclear()));
+    }
+
     private Map<String, Long> owedFor(String refundNo) {
         Map<String, Long> owed = owed();
         if (!(owed.get(refundNo) instanceof Long part)) {
