@@ -14,6 +14,7 @@ import dev.paysaga.saga.ImpossibleTransition;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 
@@ -50,21 +51,24 @@ final class PublishedPayOuts {
 
     /** Kafka may also lack the opening of the work order, or its replacement. */
     private static AccountWorkOrder fromSuspense(long paid, String actor, CardChange change) {
-        long suspended = UnwantedCards.suspended(change);
-        if (suspended == 0) {
+        if (UnwantedCards.suspended(change) == 0) {
             PublishedCards.suspendRefund(paid, change);
-        } else if (suspended != paid) {
+        } else if (suspension(paid, change).isEmpty()) {
             UnwantedCards.replaceSuspended(paid, change);
         }
-        PaymentRefund refund = change.refunds().stream()
-                .filter(kept -> kept.status() == PaymentRefund.Status.SUSPENDED)
-                .findFirst()
-                .orElseThrow();
+        PaymentRefund refund = suspension(paid, change).orElseThrow();
         UnwantedCards.release(refund, ResolutionAction.PAY_OUT, actor, change);
         return CardWorkOrders.refundSuspended(change.before(), refund);
     }
 
-    /** The same for a debt, whose number the payment has. Release 0.5.0 published no numbers. */
+    /** Release 0.4.0 could leave several open. */
+    private static Optional<PaymentRefund> suspension(long amount, CardChange change) {
+        return change.refunds().stream()
+                .filter(refund -> refund.status() == PaymentRefund.Status.SUSPENDED && refund.amount() == amount)
+                .findFirst();
+    }
+
+    /** Likewise for a debt, whose number the payment has. Release 0.5.0 published no numbers. */
     private static AccountWorkOrder ofDebt(long paid, CardChange change) {
         Card.Debt last = Debts.last(change);
         String prefix = RefundKind.PAID_ELSEWHERE.number("");
@@ -74,20 +78,19 @@ final class PublishedPayOuts {
                 .map(refundNo -> Integer.valueOf(refundNo.substring(prefix.length())))
                 .findFirst()
                 .orElse(last.open() ? last.number() : last.number() + 1);
-        if (number != last.number() && Debts.open(change) instanceof AccountWorkOrder replaced) {
+        if (number > last.number() && Debts.open(change) instanceof AccountWorkOrder replaced) {
             change.put(replaced.settled("the amount has changed"));
         }
         var debt = new Card.Debt(number, Kind.REFUND_OWED, paid, true);
         change.put(debt);
         Debts.postPayOut(paid, change);
+        if (number < last.number()) {
+            change.put(last); // a later decision was restored first
+        }
         return Debts.workOrder(debt, change.before());
     }
 
-    /**
-     * Posts the payment for the open debt, which may have covered only one of its refunds.
-     *
-     * @throws ImpossibleTransition if nothing tells how much was paid
-     */
+    /** Posts the payment for the open debt. If it covered only one refund, the next work order has the rest. */
     static void fromResolution(WorkOrderResolved event, PublishedDecisions lost, CardChange change) {
         if (lost.published(PaymentBalanceChanged.class).findFirst().orElse(null)
                 instanceof PaymentBalanceChanged after) {
@@ -101,7 +104,7 @@ final class PublishedPayOuts {
         }
         long debt = Debts.last(change).owedToPayer();
         // Otherwise Kafka also lacks the failure of a refund.
-        boolean explained = debt == change.balance().unsettled();
+        boolean explained = !change.isUnwanted() && debt == change.balance().unsettled();
         Map<String, Long> owed = explained ? change.debts().owed() : Map.of();
         long rest = lost.published(WorkOrderOpened.class)
                 .filter(next -> next.getKind().equals(Kind.REFUND_OWED.name()))
@@ -111,8 +114,8 @@ final class PublishedPayOuts {
                 .orElse(0L);
         if (explained && lost.cause() instanceof ResolveWorkOrder command) {
             Debts.payOut(CardWorkOrders.chosenRefund(command), change);
-        } else if (rest >= debt || rest == 0 && owed.size() > 1) {
-            throw new ImpossibleTransition("a debt of several refunds, of which staff may have paid only one", event);
+        } else if (rest >= debt) {
+            throw new ImpossibleTransition("a debt that has not become smaller", event);
         } else {
             List<String> fitting = owed.keySet().stream()
                     .filter(refundNo -> Objects.equals(owed.get(refundNo), debt - rest))

@@ -1,7 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
@@ -9,7 +8,6 @@ import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderResolved;
-import dev.paysaga.saga.ImpossibleTransition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,8 +54,13 @@ class PartlyPublishedTest {
                 && resolved
                 && part.size() == 1
                 && restored.payment.debts().owed().size() > 1) {
-            // Nothing tells which refunds were paid, so staff are told to decide again.
-            assertThatThrownBy(() -> restored.restore(part, unprocessed)).isInstanceOf(ImpossibleTransition.class);
+            // Nothing tells which refunds were paid, so staff are asked, and every retry waits.
+            restored.restore(part, unprocessed);
+            inquire(restored, shown);
+            assertThat(openAmounts(restored)).containsExactly("REFUND_UNCLEAR 500");
+            restored.play("refund retry 200");
+            inquire(restored, shown);
+            assertThat(restored.sendable()).isEmpty();
             return;
         }
 
