@@ -119,8 +119,8 @@ final class RefundVerdicts {
     }
 
     /**
-     * An acceptance ends when its duplicate fails. Another duplicate takes it over only if staff have identified that one before an inquiry
-     * shows the failure.
+     * An acceptance ends when an inquiry shows that its duplicate has failed: until then, work orders leave that duplicate out. Another
+     * one takes it over only if staff have identified it before.
      */
     Pocket stillAccepted() {
         RefundDebts debts = payment.debts();
@@ -128,9 +128,8 @@ final class RefundVerdicts {
                 .filter(refund -> !(debts.purpose(Entitlement.number(refund)) instanceof RefundPurpose purpose
                         && debts.unclear(purpose) > 0))
                 .toList();
-        Pocket paid = pocket.accepting(pocket.accepted(), due.acceptedExcess());
-        var known = new Entitlement(payment, books.with(identified, books.disputed()), paid);
-        return paid.accepting(paid.accepted(), known.acceptedExcess());
+        var known = new Entitlement(payment, books.with(identified, books.disputed()), pocket);
+        return pocket.accepting(pocket.accepted(), known.acceptedExcess());
     }
 
     private long spread(long amount, List<String> items, Map<String, Long> byItem) {

@@ -126,6 +126,64 @@ class FailedRefundsTest {
         assertThatCode(replay::mustHold).doesNotThrowAnyException();
     }
 
+    @Test
+    void an_accepted_chargeback_is_not_reported_again_when_an_accepted_duplicate_fails() {
+        var replay = Replay.of(PaymentWorld.ofOneCardOrder()
+                .refunds(1)
+                .providerFaults(1)
+                .and(FAILING_REFUNDS, DISPUTE)
+                .choreography());
+
+        replay.play("""
+                client places the order
+                inventory <- OrderPlaced
+                order <- StockReserved
+                account <- StockReserved
+                worker takes a turn
+                provider responds
+                order <- PaymentActionRequired
+                payer pays
+                worker takes a turn
+                order <- PaymentAuthorized
+                account <- CaptureRequested
+                worker takes a turn
+                provider responds
+                worker takes a turn
+                order <- PaymentCaptured
+                inventory <- OrderConfirmed
+                order <- StockCommitted
+                account <- OrderConfirmed
+                merchant refunds 1
+                account <- RefundRequested
+                worker takes a turn
+                provider stores a 500 and continues
+                a day passes
+                worker takes a turn
+                operator resolves REFUND_UNKNOWN with RETURN
+                worker takes a turn
+                order <- PaymentBalanceChanged
+                order <- RefundFailed
+                operator resolves REFUND_OWED with PAY_OUT
+                order <- PaymentBalanceChanged
+                failed request 1 takes effect
+                worker takes a turn
+                order <- PaymentBalanceChanged
+                order <- RefundReported
+                payer disputes the charge
+                operator resolves REPAID_TWICE with WRITE_OFF
+                order <- PaymentBalanceChanged
+                worker takes a turn
+                order <- PaymentDisputed
+                a succeeded refund fails
+                operator resolves REPAID_TWICE with WRITE_OFF
+                worker takes a turn
+                order <- PaymentBalanceChanged
+                order <- RefundFailed
+                """);
+
+        assertThatCode(replay::mustHold).doesNotThrowAnyException();
+    }
+
     static Stream<PaymentWorld> largeWorlds() {
         PaymentWorld staff =
                 PAID.refunds(5).and(OPERATOR, CONSOLE, DASHBOARD_REFUND, PENDING_IN_DASHBOARD, FAILING_REFUNDS);
