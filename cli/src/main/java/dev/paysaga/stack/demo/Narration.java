@@ -167,9 +167,20 @@ final class Narration {
             out.printf("==> Orders placed: %d. Paid: %d. Canceled: %d.%n", placed, paid, canceled);
             out.println("==> To check that no order or cent was lost: " + ComposeCommands.RUN + "reconcile");
             reportedOutages.clear();
-        } else if (placed != paid + canceled) {
-            return;
+            resetTotals();
+        } else {
+            omitEndedOrders();
         }
+    }
+
+    /** Leaves the orders so far out of the next totals, if all have ended. */
+    synchronized void omitEndedOrders() {
+        if (placed == paid + canceled) {
+            resetTotals();
+        }
+    }
+
+    private void resetTotals() {
         placed = 0;
         paid = 0;
         canceled = 0;

@@ -46,6 +46,8 @@ final class Welcome {
             } catch (IllegalStateException e) {
                 out.println("==> Could not place the first orders: " + e.getMessage());
             }
+            // In the totals of an outage, the canceled one would look like its victim.
+            narration.omitEndedOrders();
         }
         out.printf("%n==> Paysaga is running. Each event appears here.%n");
         if (withShop) {

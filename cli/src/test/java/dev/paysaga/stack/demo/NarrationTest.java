@@ -75,6 +75,20 @@ final class NarrationTest {
     }
 
     @Test
+    void the_totals_of_an_outage_leave_out_the_first_orders_even_without_a_pause() {
+        arrives(placed(FIRST, "DEMO-1"), 0);
+        arrives(paid(FIRST), 100);
+        narration.omitEndedOrders();
+        arrives(placed(SECOND, "T-1"), 200);
+        report(5, "account");
+        arrives(paid(SECOND), 6_000);
+
+        report(10);
+
+        assertThat(lines()).contains("==> Orders placed: 1. Paid: 1. Canceled: 0.");
+    }
+
+    @Test
     void an_order_that_waits_for_its_payer_does_not_wait_for_a_service() {
         arrives(placed(FIRST, "A-1"), 0);
         arrives(new PaymentActionRequired(FIRST, "acme", "EUR", 2_500L, "http://127.0.0.1/pay", "stripe", "cs_1"), 100);
