@@ -75,7 +75,7 @@ final class PublishedCards {
             case PaymentBalanceChanged e
             when change.card().published().version() < e.getVersion() -> {
                 balance(e, change);
-                return PublishedPayOuts.fromBalance(e, lost, change);
+                return PublishedCardWorkOrders.paidOutByBalance(e, lost, change);
             }
             case PaymentVoided e -> {
                 UnwantedCards.cancel(change);
