@@ -99,17 +99,17 @@ final class PublishedCardWorkOrders {
     }
 
     /**
-     * A PAY_OUT publishes a balance and a resolution, to different topics, so Kafka may have either one alone. No inquiry shows that
+     * Of the balance and the resolution of a PAY_OUT, only one may have been published. No inquiry shows that
      * money, and the payer would get it again if it were forgotten.
      *
-     * @return the end of the change; it announces the resolution if Kafka lacks it
+     * @return the end of the change; it announces the resolution if that was not published
      */
     static Decision paidOutByBalance(PaymentBalanceChanged event, PublishedDecisions lost, CardChange change) {
         long paid = event.getPaidElsewhere() - change.balance().paidElsewhere();
         if (paid <= 0) {
             return change.silentDecision();
         }
-        String actor = lost.resolution().map(ResolveWorkOrder::getActor).orElse("account");
+        String actor = lost.resolution().map(ResolveWorkOrder::getActor).orElse(UnwantedCards.SELF);
         AccountWorkOrder workOrder = change.isUnwanted() ? fromSuspense(paid, actor, change) : ofDebt(paid, change);
         change.put(workOrder.resolved(new AccountWorkOrder.Resolution(ResolutionAction.PAY_OUT.name(), actor, null)));
         Decision decision = change.silentDecision();
@@ -126,7 +126,7 @@ final class PublishedCardWorkOrders {
                 .toList());
     }
 
-    /** Kafka may also lack the opening of the work order, or its replacement. */
+    /** The opening of the work order, or its replacement, may be unpublished too. */
     private static AccountWorkOrder fromSuspense(long paid, String actor, CardChange change) {
         if (UnwantedCards.suspended(change) == 0) {
             PublishedCards.suspendRefund(paid, change);
@@ -180,7 +180,7 @@ final class PublishedCardWorkOrders {
             return;
         }
         long debt = Debts.last(change).owedToPayer();
-        // Otherwise Kafka also lacks the failure of a refund.
+        // Otherwise the failure of a refund is unpublished too.
         boolean explained = !change.isUnwanted() && debt == change.balance().unsettled();
         Map<String, Long> owed = explained ? change.debts().owed() : Map.of();
         long rest = lost.published(WorkOrderOpened.class)

@@ -120,7 +120,7 @@ public record PublishedDecisions(
                         namedAccount(e)));
     }
 
-    /** The decision's events of this type, as far as Kafka has them. */
+    /** The decision's events of this type, as far as they were published. */
     <T> Stream<T> published(Class<T> type) {
         return all(type, together);
     }

@@ -23,7 +23,7 @@ final class UnwantedCards {
     static final String CANCEL = RefundKind.CANCELLATION.number("");
 
     /** The actor of a resolution that no operator has made. */
-    private static final String SELF = "account";
+    static final String SELF = "account";
 
     private UnwantedCards() {}
 
