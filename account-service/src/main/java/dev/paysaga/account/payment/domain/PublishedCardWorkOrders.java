@@ -61,7 +61,9 @@ final class PublishedCardWorkOrders {
         }
     }
 
-    static void resolved(WorkOrderResolved event, PublishedDecisions lost, CardChange change) {
+    /** @param named the work order that the lost decision has resolved, as the database has it */
+    static void resolved(
+            WorkOrderResolved event, @Nullable AccountWorkOrder named, PublishedDecisions lost, CardChange change) {
         UUID id = event.getWorkOrderId();
         ResolutionAction action = ResolutionAction.of(event.getAction());
         boolean returned = action == ResolutionAction.RETURN;
@@ -84,6 +86,11 @@ final class PublishedCardWorkOrders {
             } else {
                 Debts.close(change); // PaymentBalanceChanged restores what a WRITE_OFF has changed
             }
+        } else if (named != null && id.equals(named.id()) && overtaken(named, change) instanceof Card.Debt earlier) {
+            Card.Debt later = Debts.last(change);
+            change.put(earlier);
+            resolved(event, null, lost, change);
+            change.put(later);
         } else if (id.equals(change.card().purposes().asked())) {
             change.put(change.card().purposes().answered()); // PaymentBalanceChanged restores the answer
             change.put(workOrder(id, Kind.REFUND_UNCLEAR, "", change).resolved(resolution));
@@ -98,6 +105,19 @@ final class PublishedCardWorkOrders {
         }
     }
 
+    /** The debt of an open work order whose successor was restored first, because its transaction began first. */
+    private static Card.@Nullable Debt overtaken(AccountWorkOrder workOrder, CardChange change) {
+        int number = Debts.last(change).number() - 1;
+        UUID id = AccountWorkOrder.idOf(Kind.REFUND_OWED, change.before().orderId(), String.valueOf(number));
+        if (workOrder.isOpen()
+                && workOrder.id().equals(id)
+                && workOrder.subject() != null
+                && workOrder.subject().amount() instanceof Long owed) {
+            return new Card.Debt(number, Kind.REFUND_OWED, owed, true);
+        }
+        return null;
+    }
+
     /**
      * Of the balance and the resolution of a PAY_OUT, only one may have been published. No inquiry shows that
      * money, and the payer would get it again if it were forgotten.
@@ -110,7 +130,8 @@ final class PublishedCardWorkOrders {
             return change.silentDecision();
         }
         String actor = lost.resolution().map(ResolveWorkOrder::getActor).orElse(UnwantedCards.SELF);
-        AccountWorkOrder workOrder = change.isUnwanted() ? fromSuspense(paid, actor, change) : ofDebt(paid, change);
+        AccountWorkOrder workOrder =
+                change.isUnwanted() ? fromSuspense(paid, actor, lost, change) : ofDebt(paid, change);
         change.put(workOrder.resolved(new AccountWorkOrder.Resolution(ResolutionAction.PAY_OUT.name(), actor, null)));
         Decision decision = change.silentDecision();
         // The balance of a later decision can be restored first. Events would make its cause count as processed.
@@ -127,13 +148,17 @@ final class PublishedCardWorkOrders {
     }
 
     /** The opening of the work order, or its replacement, may be unpublished too. */
-    private static AccountWorkOrder fromSuspense(long paid, String actor, CardChange change) {
+    private static AccountWorkOrder fromSuspense(long paid, String actor, PublishedDecisions lost, CardChange change) {
         if (UnwantedCards.suspended(change) == 0) {
             PublishedCards.suspendRefund(paid, change);
         } else if (suspension(paid, change).isEmpty()) {
             UnwantedCards.replaceSuspended(paid, change);
         }
-        PaymentRefund refund = suspension(paid, change).orElseThrow();
+        PaymentRefund refund = lost.resolution()
+                .map(command -> suspended(command.getWorkOrderId(), change))
+                .filter(named -> named.amount() == paid)
+                .or(() -> suspension(paid, change))
+                .orElseThrow();
         UnwantedCards.release(refund, ResolutionAction.PAY_OUT, actor, change);
         return CardWorkOrders.refundSuspended(change.before(), refund);
     }

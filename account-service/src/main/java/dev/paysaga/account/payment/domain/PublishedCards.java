@@ -41,10 +41,12 @@ final class PublishedCards {
 
     /**
      * @param reserved the request for the payment; null if the database has processed it
+     * @param named the work order that the lost decision has resolved, if any
      */
     static Decision restore(
             SpecificRecord published,
             @Nullable StockReserved reserved,
+            @Nullable AccountWorkOrder named,
             PublishedDecisions lost,
             Payment payment,
             PaymentAccounts accounts) {
@@ -110,7 +112,7 @@ final class PublishedCards {
                         e.getReviewId(), Snapshot.ReviewStatus.valueOf(e.getStatus()), e.getReason(), e.getVersion()));
             case WorkOrderOpened e when e.getAmount() != null -> suspended(e, change);
             case WorkOrderOpened e -> PublishedCardWorkOrders.opened(e, lost.received(), change);
-            case WorkOrderResolved e -> PublishedCardWorkOrders.resolved(e, lost, change);
+            case WorkOrderResolved e -> PublishedCardWorkOrders.resolved(e, named, lost, change);
             default -> {}
         }
         return change.silentDecision();

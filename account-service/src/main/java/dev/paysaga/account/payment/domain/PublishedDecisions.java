@@ -166,7 +166,7 @@ public record PublishedDecisions(
         if (payment.card() != null
                 || published instanceof PaymentActionRequired
                 || byCard != null && payment.status() == Payment.Status.UNSEEN && !aboutWorkOrder) {
-            return PublishedCards.restore(published, byCard, this, payment, open);
+            return PublishedCards.restore(published, byCard, workOrder, this, payment, open);
         }
         return switch (published) {
             case PaymentAuthorized e -> authorized(e, payment, open);

@@ -10,6 +10,7 @@ import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderResolved;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
@@ -58,6 +59,9 @@ class PartlyPublishedTest {
             restored.restore(part, unprocessed);
             inquire(restored, shown);
             assertThat(openAmounts(restored)).containsExactly("REFUND_UNCLEAR 500");
+            assertThat(restored.workOrders.values())
+                    .filteredOn(AccountWorkOrder::isOpen)
+                    .allMatch(open -> open.detail().contains("If the payer got less than 5.00 EUR"));
             restored.play("refund retry 200");
             inquire(restored, shown);
             assertThat(restored.sendable()).isEmpty();
@@ -146,6 +150,54 @@ class PartlyPublishedTest {
         assertThat(restored.restore(lost.causes.get(later), balance, List.of())).isEmpty();
         assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(300);
         assertThat(restored.eventsSince(before)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "1, false", "1, true"})
+    void a_pay_out_is_restored_once_beside_an_equal_suspension_of_release_0_4_0(int chosen, boolean resolutionFirst) {
+        var lost = new CardStory().play("unrefundable");
+        var split = new CardChange(lost.payment, lost.accounts);
+        UnwantedCards.replaceSuspended(500, split);
+        UnwantedCards.suspend(500, split);
+        lost.apply(split.decision());
+        CardStory restored = upTo(lost.decisions.size(), lost);
+        AccountWorkOrder open =
+                Objects.requireNonNull(lost.workOrders.get(lost.openWorkOrders().get(chosen)));
+        lost.apply(WorkOrderReactions.resolve(
+                PaymentExamples.resolve(open, "PAY_OUT", null, null), open, lost.payment, lost.accounts));
+        List<SpecificRecord> events = lost.decisions.getLast().events();
+
+        restored.restore(resolutionFirst ? events.reversed() : events, List.of());
+
+        assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(500);
+        assertThat(restored.balances()).isEqualTo(lost.balances());
+        assertThat(restored.openWorkOrders()).hasSize(1).isEqualTo(lost.openWorkOrders());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void a_pay_out_is_restored_after_the_next_debt(boolean withItsBalance, boolean withTheNextBalance) {
+        var lost = new CardStory()
+                .play("refunding, refund s 200, CAPTURED 1000 r:300:PENDING s:200:PENDING")
+                .play("CAPTURED 1000 r:300:FAILED s:200:PENDING");
+        CardStory restored = upTo(lost.decisions.size(), lost);
+        Decision payOut = lost.play("resolve PAY_OUT").decisions.getLast();
+        Decision failure =
+                lost.play("CAPTURED 1000 r:300:FAILED s:200:FAILED").decisions.getLast();
+
+        restored.restore(withTheNextBalance ? failure.events() : aboutWorkOrders(failure), List.of());
+        restored.restore(withItsBalance ? payOut.events() : aboutWorkOrders(payOut), List.of());
+        restored.play("CAPTURED 1000 r:300:FAILED s:200:FAILED");
+
+        assertThat(money(restored)).isEqualTo(money(lost));
+        assertThat(openAmounts(restored)).containsExactly("REFUND_OWED 200");
+        assertThat(restored.payment.debts().owed()).isEqualTo(Map.of("s", 200L));
+    }
+
+    private static List<SpecificRecord> aboutWorkOrders(Decision decision) {
+        return decision.events().stream()
+                .filter(event -> topic(event).equals(CATALOG.topicOf(WorkOrderResolved.class)))
+                .toList();
     }
 
     /** The events of each lost decision, without the topic of this type. */
