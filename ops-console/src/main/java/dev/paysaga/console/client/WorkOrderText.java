@@ -307,6 +307,15 @@ public record WorkOrderText(
         return new WorkOrderText("The purpose of a refund for " + order + " was unclear. " + answer, "", null);
     }
 
+    /** For a question about a manual refund, whose amount a recovery may have assumed. */
+    public WorkOrderText aboutManualRefund(String amount) {
+        return new WorkOrderText(
+                what + " It is a manual refund, and a database recovery may have assumed its amount.",
+                "Ask the colleague who made it. If the payer got less than " + amount
+                        + ", that colleague must pay the rest. Then answer which failed refunds it repeats.",
+                null);
+    }
+
     /** For a suspended capture of which a part is the payer's. */
     public WorkOrderText afterRepayment() {
         return new WorkOrderText(

@@ -14,6 +14,7 @@ import dev.paysaga.console.workorder.domain.RefundChoice;
 import dev.paysaga.console.workorder.domain.WorkOrderActions;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.WorkOrderKind;
 import java.util.EnumSet;
 import java.util.List;
@@ -107,6 +108,9 @@ public record RefundCase(
         WorkOrderText text = isDebt() && isCanceled()
                 ? WorkOrderText.canceledRefund(order, number)
                 : WorkOrderText.of(order, number);
+        if (asked() instanceof CardRefund asked && RefundKind.of(asked.refundNo()) == RefundKind.PAID_ELSEWHERE) {
+            return text.aboutManualRefund(format(asked.amount()));
+        }
         return problem == null
                 ? text
                 : new WorkOrderText(

@@ -187,6 +187,17 @@ class RefundWorkOrdersIT extends LedgerServer {
     }
 
     @Test
+    void a_question_about_a_manual_refund_asks_for_a_check_of_its_amount() throws Exception {
+        String path = workOrder(
+                "REFUND_UNCLEAR",
+                5000,
+                "R-1 3000 FAILED; R-2 2000 FAILED; ~paid-1 5000 PAID_OUT unclear=5000 asked=1",
+                "");
+
+        assertThat(get(path)).contains("If the payer got less than 50.00 EUR, that colleague must pay the rest.");
+    }
+
+    @Test
     void a_question_says_that_the_payer_is_waiting() throws Exception {
         String path = workOrder(
                 "REFUND_UNCLEAR",

@@ -1,6 +1,7 @@
 package dev.paysaga.account.payment.domain.debts;
 
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.RefundKind;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -48,7 +49,15 @@ public record RefundStory(RefundDebts debts, String currency) {
                 + order
                 + " may repeat another refund, or be a new return. RETRY records that it repeats the refund that you give as"
                 + " refundNo; add an amount if only a part does. RETURN records that it is a new return. If the payer then"
-                + " lacks money or has too much, another work order opens. " + refunds();
+                + " lacks money or has too much, another work order opens. " + assumedAmount(asked) + refunds();
+    }
+
+    /** See {@link RefundDebts#paidForUnknown}. */
+    private String assumedAmount(RefundPurpose asked) {
+        return RefundKind.of(asked.refundNo()) == RefundKind.PAID_ELSEWHERE
+                ? "A database recovery may have assumed this amount. If the payer got less than "
+                        + format(asked.amount()) + ", the colleague who chose PAY_OUT must pay the rest. "
+                : "";
     }
 
     private String refunds() {
