@@ -558,7 +558,12 @@ components:
                   } ]
                 }
               },
-              "doc" : "Units that go back on the shelf once the refund is completed; empty when goods do not come back."
+              "doc" : "The returned units; empty when goods do not come back. They go back on the shelf now, unless `restockHeld` is true."
+            }, {
+              "name" : "restockHeld",
+              "type" : [ "null", "boolean" ],
+              "doc" : "True if `restock` may repeat the units of a failed refund. OrderRefunded then has the units to restock. Null otherwise.",
+              "default" : null
             } ]
           }
     RefundFailed:

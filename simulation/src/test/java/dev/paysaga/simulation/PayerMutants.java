@@ -114,6 +114,7 @@ final class PayerMutants {
                                         "~re",
                                         SampleData.PRICE,
                                         List.of(),
+                                        false,
                                         PaymentRefund.Status.COMPLETED,
                                         0,
                                         null,

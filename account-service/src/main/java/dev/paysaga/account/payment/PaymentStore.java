@@ -103,13 +103,14 @@ final class PaymentStore {
             insert into payment_refunds as r ({columns}) select * from unnest({arrays})
             on conflict (order_id, refund_no) do update
                set state = excluded.state, attempts = excluded.attempts, next_attempt_at = excluded.next_attempt_at,
-                   amount = excluded.amount, restock = excluded.restock, reason = excluded.reason,
-                version = r.version + 1, updated_at = now()
+                   amount = excluded.amount, restock = excluded.restock, held_restock = excluded.held_restock,
+                   reason = excluded.reason, version = r.version + 1, updated_at = now()
             """)
             .uuid("order_id", row -> row.getKey().orderId())
             .text("refund_no", row -> row.getKey().refundNo())
             .bigint("amount", row -> row.getValue().amount())
             .jsonb("restock", row -> restock(row.getValue()))
+            .jsonb("held_restock", row -> heldRestock(row.getValue()))
             .code("state", row -> row.getValue().status())
             .integer("attempts", row -> row.getValue().attempts())
             .timestamptz("next_attempt_at", row -> row.getValue().nextAttemptAt())
@@ -210,7 +211,7 @@ final class PaymentStore {
                     row -> refunds.computeIfAbsent(row.getObject("order_id", UUID.class), id -> new ArrayList<>())
                             .add(refund(row)),
                     """
-                    select order_id, refund_no, amount, restock, state, attempts, next_attempt_at, reason
+                    select order_id, refund_no, amount, restock, held_restock, state, attempts, next_attempt_at, reason
                       from payment_refunds where order_id = any(?) order by created_at, refund_no
                     """,
                     (Object) captured);
@@ -243,10 +244,12 @@ final class PaymentStore {
     }
 
     private PaymentRefund refund(ResultSet row) throws SQLException {
+        String held = row.getString("held_restock");
         return new PaymentRefund(
                 row.getString("refund_no"),
                 row.getLong("amount"),
-                restocks.read(row.getString("restock")),
+                restocks.read(held == null ? row.getString("restock") : held),
+                held != null,
                 Coded.of(PaymentRefund.Status.class, row.getInt("state")),
                 row.getInt("attempts"),
                 Rows.instant(row.getTimestamp("next_attempt_at")),
@@ -280,6 +283,10 @@ final class PaymentStore {
     }
 
     private String restock(PaymentRefund refund) {
-        return restocks.write(refund.restock());
+        return restocks.write(refund.restockHeld() ? List.of() : refund.restock());
+    }
+
+    private @Nullable String heldRestock(PaymentRefund refund) {
+        return refund.restockHeld() ? restocks.write(refund.restock()) : null;
     }
 }

@@ -11,6 +11,7 @@ import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.PaymentAuthorized;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.events.RefundCompleted;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.RestockLine;
 import dev.paysaga.saga.ImpossibleTransition;
 import dev.paysaga.saga.inbox.ReceivedEvent;
@@ -255,6 +256,23 @@ class PaymentsIT extends AccountTestBase {
         assertThat(poll(refund(order, "R2", "KWD", 21))).containsExactly("RefundFailed");
         assertThat(poll(refund(order, "R3", "KWD", 20))).containsExactly("RefundCompleted");
         assertThat(stateOf(order)).isEqualTo("7 v5");
+    }
+
+    @Test
+    void a_completed_refund_names_its_held_units_also_when_it_is_read_again() {
+        UUID order = captured("EUR");
+        List<RestockLine> tea = List.of(new RestockLine("tea", 1L));
+        var request = new RefundRequested(order, merchant, "R1", "EUR", 10L, null, List.of(), null, null, null, tea);
+        var completed = new RefundCompleted(order, merchant, "R1", "EUR", 10L, tea, true);
+
+        assertThat(announce(List.of(request))).containsExactly(completed);
+        assertThat(announce(List.of(request))).containsExactly(completed);
+        assertThat(jdbc.sql("select restock::text from payment_refunds where order_id = ?")
+                        .param(order)
+                        .query(String.class)
+                        .single())
+                .as("what release 0.7.0 reads")
+                .isEqualTo("[]");
     }
 
     @ParameterizedTest

@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Order-service decides the units of failed refunds and of possible retries. OrderRefundFailed and OrderRefunded with such units are
- * handled like RefundCompleted. Without units, they change nothing in any state.
+ * handled like RefundCompleted. Without units, they change nothing in any state. The units of a RefundCompleted that are held are ignored.
  */
 public final class Reactions {
 
@@ -134,7 +134,8 @@ public final class Reactions {
      * @throws ImpossibleTransition unless the order has committed at least that many units that were not returned yet
      */
     public static Decision on(RefundCompleted refunded, Reservation now, Restocks before, Shelves shelves) {
-        return restockOnce(refunded, refunded.getRefundNo(), refunded.getRestock(), new State(now, before, shelves));
+        List<RestockLine> due = Boolean.TRUE.equals(refunded.getRestockHeld()) ? List.of() : refunded.getRestock();
+        return restockOnce(refunded, refunded.getRefundNo(), due, new State(now, before, shelves));
     }
 
     private static Decision decidedByOrder(

@@ -249,6 +249,16 @@ class ReactionsTest {
     }
 
     @Test
+    void held_units_of_a_completed_refund_are_left_to_order_service() {
+        var retry = new RefundCompleted(ORDER, MERCHANT, "R2", "EUR", 300L, List.of(new RestockLine("tea", 1L)), true);
+        Reservation sold = reservation("COMMITTED");
+
+        Decision decision = Reactions.on(retry, sold, oneTeaReturnedByR1(sold), shelves("4/0"));
+
+        assertThat(decision).isEqualTo(Decision.nothing(sold, shelves("4/0")));
+    }
+
+    @Test
     void a_refund_restocks_only_the_lines_it_names() {
         Reservation two = Reactions.on(
                         placed(line("tea", 2), line("cup", 3)),

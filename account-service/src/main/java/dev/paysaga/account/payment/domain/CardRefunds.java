@@ -56,8 +56,7 @@ final class CardRefunds {
         } else if (adopted) {
             change.put(change.plan(CardCall.Kind.REFUND, refundNo, known.amount(), context.at())
                     .closed(true));
-            change.put(PaymentRefund.pending(refundNo, known.amount(), event.getRestock())
-                    .decided(known.status(), known.reason()));
+            change.put(PaymentRefund.pending(event).decided(known.status(), known.reason()));
         }
         PaymentRefund refund = Objects.requireNonNull(change.refund(refundNo));
         if (refund.status() != PENDING) {
@@ -67,7 +66,7 @@ final class CardRefunds {
     }
 
     private static void plan(RefundRequested event, CardChange change, CardContext context) {
-        var refund = PaymentRefund.pending(event.getRefundNo(), event.getAmount(), event.getRestock());
+        var refund = PaymentRefund.pending(event);
         UUID callId = callId(change.before(), refund.refundNo());
         Snapshot.Refund sentBefore = shown(change)
                 .filter(shown -> callId.equals(shown.callId()))

@@ -131,7 +131,14 @@ final class PaymentEvents {
         String currency = payment.requireTerms().currency();
         return switch (refund.status()) {
             case COMPLETED, PAID_OUT ->
-                new RefundCompleted(order, merchant, refund.refundNo(), currency, refund.amount(), refund.restock());
+                new RefundCompleted(
+                        order,
+                        merchant,
+                        refund.refundNo(),
+                        currency,
+                        refund.amount(),
+                        refund.restock(),
+                        refund.restockHeld() ? Boolean.TRUE : null);
             case FAILED, RETURNED ->
                 new RefundFailed(
                         order,

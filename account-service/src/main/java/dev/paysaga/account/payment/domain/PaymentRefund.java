@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param refundNo unique within the order; the merchant's own number if the refund was requested
  * @param amount minor units, at least 1
  * @param restock units that inventory puts back once the refund is paid; passed on unread
+ * @param restockHeld whether order-service decides instead which of these units go back
  * @param attempts to credit the payer's account
  * @param nextAttemptAt time of the next attempt; null unless {@link Status#TRYING}
  * @param reason why it was refused; null if it was not
@@ -23,6 +24,7 @@ public record PaymentRefund(
         String refundNo,
         long amount,
         List<RestockLine> restock,
+        boolean restockHeld,
         Status status,
         int attempts,
         @Nullable Instant nextAttemptAt,
@@ -69,12 +71,21 @@ public record PaymentRefund(
 
     /** A requested refund before its first attempt, whose outcome replaces the status. */
     static PaymentRefund requested(RefundRequested request) {
-        return new PaymentRefund(
-                request.getRefundNo(), request.getAmount(), request.getRestock(), Status.COMPLETED, 0, null, null);
+        return pending(request).decided(Status.COMPLETED, null);
+    }
+
+    static PaymentRefund pending(RefundRequested request) {
+        List<RestockLine> held = request.getHeldRestock();
+        return pending(
+                request.getRefundNo(), request.getAmount(), held == null ? request.getRestock() : held, held != null);
     }
 
     static PaymentRefund pending(String refundNo, long amount, List<RestockLine> restock) {
-        return new PaymentRefund(refundNo, amount, restock, Status.PENDING, 0, null, null);
+        return pending(refundNo, amount, restock, false);
+    }
+
+    static PaymentRefund pending(String refundNo, long amount, List<RestockLine> restock, boolean restockHeld) {
+        return new PaymentRefund(refundNo, amount, restock, restockHeld, Status.PENDING, 0, null, null);
     }
 
     /** Only for a card payment. */
@@ -102,7 +113,7 @@ public record PaymentRefund(
 
     /** After an attempt that credited the payer. */
     PaymentRefund completed() {
-        return new PaymentRefund(refundNo, amount, restock, Status.COMPLETED, attempts + 1, null, null);
+        return new PaymentRefund(refundNo, amount, restock, restockHeld, Status.COMPLETED, attempts + 1, null, null);
     }
 
     /**
@@ -112,7 +123,7 @@ public record PaymentRefund(
      */
     PaymentRefund refused(String refusal, @Nullable Instant nextAttempt) {
         Status next = nextAttempt == null ? Status.SUSPENDED : Status.TRYING;
-        return new PaymentRefund(refundNo, amount, restock, next, attempts + 1, nextAttempt, refusal);
+        return new PaymentRefund(refundNo, amount, restock, restockHeld, next, attempts + 1, nextAttempt, refusal);
     }
 
     /** After an operator had it paid from suspense. */
@@ -126,6 +137,6 @@ public record PaymentRefund(
     }
 
     PaymentRefund decided(Status next, @Nullable String because) {
-        return new PaymentRefund(refundNo, amount, restock, next, attempts, null, because);
+        return new PaymentRefund(refundNo, amount, restock, restockHeld, next, attempts, null, because);
     }
 }

@@ -236,7 +236,7 @@ final class PublishedCardWorkOrders {
             if (other instanceof RefundRequested request
                     && id.equals(refundUnknownId(request.getRefundNo(), change))
                     && change.refund(request.getRefundNo()) == null) {
-                change.put(PaymentRefund.pending(request.getRefundNo(), request.getAmount(), request.getRestock()));
+                change.put(PaymentRefund.pending(request));
                 change.put(change.card().promises().withLimit(request.getRefundNo(), request.getMostReturned()));
                 // Its key is spent, so any time long ago will do.
                 change.put(change.plan(CardCall.Kind.REFUND, request.getRefundNo(), request.getAmount(), Instant.EPOCH)

@@ -84,7 +84,13 @@ final class PublishedCards {
                 change.add(Card.Fact.VOIDED);
             }
             case RefundCompleted e ->
-                completed(PaymentRefund.pending(e.getRefundNo(), e.getAmount(), e.getRestock()), change);
+                completed(
+                        PaymentRefund.pending(
+                                e.getRefundNo(),
+                                e.getAmount(),
+                                e.getRestock(),
+                                Boolean.TRUE.equals(e.getRestockHeld())),
+                        change);
             case RefundReported e ->
                 completed(PaymentRefund.pending(e.getRefundNo(), e.getAmount(), List.of()), change);
             case RefundFailed e -> {

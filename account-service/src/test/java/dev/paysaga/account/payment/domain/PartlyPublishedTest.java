@@ -6,6 +6,8 @@ import dev.paysaga.account.domain.provider.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.RefundCompleted;
+import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderResolved;
 import java.util.ArrayList;
@@ -192,6 +194,37 @@ class PartlyPublishedTest {
         assertThat(money(restored)).isEqualTo(money(lost));
         assertThat(openAmounts(restored)).containsExactly("REFUND_OWED 200");
         assertThat(restored.payment.debts().owed()).isEqualTo(Map.of("s", 200L));
+    }
+
+    @Test
+    void a_restored_refund_repeats_its_held_units_as_held() {
+        var lost = new CardStory().play("paid");
+        CardStory restored = upTo(lost.decisions.size(), lost);
+        var request = new RefundRequested(
+                PaymentExamples.ORDER,
+                "m",
+                "r",
+                "EUR",
+                300L,
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                PaymentExamples.ONE_TEA);
+        var completed =
+                new RefundCompleted(PaymentExamples.ORDER, "m", "r", "EUR", 300L, PaymentExamples.ONE_TEA, true);
+        lost.receive(request);
+        assertThat(lost.play("CAPTURED 1000 r:300:SUCCEEDED")
+                        .decisions
+                        .getLast()
+                        .events())
+                .contains(completed);
+
+        restored.restore(List.of(completed), List.of(request));
+
+        assertThat(PaymentEvents.answer(restored.payment.refund("r").orElseThrow(), restored.payment))
+                .isEqualTo(completed);
     }
 
     private static List<SpecificRecord> aboutWorkOrders(Decision decision) {

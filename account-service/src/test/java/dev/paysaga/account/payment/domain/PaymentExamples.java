@@ -63,6 +63,7 @@ public final class PaymentExamples {
                 refundNo,
                 amount,
                 ONE_TEA,
+                false,
                 status,
                 last ? 2 : status == PaymentRefund.Status.TRYING ? 1 : 0,
                 status == PaymentRefund.Status.TRYING ? NOW : null,
