@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
@@ -151,23 +150,30 @@ final class PublishedCardWorkOrders {
     private static AccountWorkOrder fromSuspense(long paid, String actor, PublishedDecisions lost, CardChange change) {
         if (UnwantedCards.suspended(change) == 0) {
             PublishedCards.suspendRefund(paid, change);
-        } else if (suspension(paid, change).isEmpty()) {
+        } else if (suspensions(paid, change).isEmpty()) {
             UnwantedCards.replaceSuspended(paid, change);
         }
-        PaymentRefund refund = lost.resolution()
+        // A later decision, whose balance can be restored first, resolves those that were not paid.
+        PaymentRefund resolved = lost.resolution()
                 .map(command -> suspended(command.getWorkOrderId(), change))
-                .filter(named -> named.amount() == paid)
-                .or(() -> suspension(paid, change))
-                .orElseThrow();
+                .orElse(null);
+        boolean paysIt = lost.resolution()
+                .filter(command -> ResolutionAction.of(command.getAction()) == ResolutionAction.PAY_OUT)
+                .isPresent();
+        List<PaymentRefund> fitting = suspensions(paid, change);
+        PaymentRefund refund = fitting.stream()
+                .filter(suspension -> suspension.equals(resolved) == paysIt)
+                .findFirst()
+                .orElseGet(fitting::getFirst);
         UnwantedCards.release(refund, ResolutionAction.PAY_OUT, actor, change);
         return CardWorkOrders.refundSuspended(change.before(), refund);
     }
 
     /** Release 0.4.0 could leave several open. */
-    private static Optional<PaymentRefund> suspension(long amount, CardChange change) {
+    private static List<PaymentRefund> suspensions(long amount, CardChange change) {
         return change.refunds().stream()
                 .filter(refund -> refund.status() == PaymentRefund.Status.SUSPENDED && refund.amount() == amount)
-                .findFirst();
+                .toList();
     }
 
     /** Likewise for a debt, whose number the payment has. Release 0.5.0 published no numbers. */

@@ -155,8 +155,17 @@ class PartlyPublishedTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "0, true", "1, false", "1, true"})
-    void a_pay_out_is_restored_once_beside_an_equal_suspension_of_release_0_4_0(int chosen, boolean resolutionFirst) {
+    @CsvSource(delimiter = '|', textBlock = """
+            # paid | resolution first | a later decision that is restored first
+            0      | false            | -
+            0      | true             | -
+            1      | false            | -
+            1      | true             | -
+            0      | false            | CAPTURED 1000 out:200:SUCCEEDED
+            1      | false            | CAPTURED 1000 out:200:SUCCEEDED
+            """)
+    void a_pay_out_is_restored_once_beside_an_equal_suspension_of_release_0_4_0(
+            int paid, boolean resolutionFirst, String later) {
         var lost = new CardStory().play("unrefundable");
         var split = new CardChange(lost.payment, lost.accounts);
         UnwantedCards.replaceSuspended(500, split);
@@ -164,12 +173,15 @@ class PartlyPublishedTest {
         lost.apply(split.decision());
         CardStory restored = upTo(lost.decisions.size(), lost);
         AccountWorkOrder open =
-                Objects.requireNonNull(lost.workOrders.get(lost.openWorkOrders().get(chosen)));
+                Objects.requireNonNull(lost.workOrders.get(lost.openWorkOrders().get(paid)));
         lost.apply(WorkOrderReactions.resolve(
                 PaymentExamples.resolve(open, "PAY_OUT", null, null), open, lost.payment, lost.accounts));
         List<SpecificRecord> events = lost.decisions.getLast().events();
+        int before = lost.decisions.size();
 
+        lost.play(later).decisions.stream().skip(before).forEach(first -> restored.restore(first.events(), List.of()));
         restored.restore(resolutionFirst ? events.reversed() : events, List.of());
+        restored.play(later);
 
         assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(500);
         assertThat(restored.balances()).isEqualTo(lost.balances());
