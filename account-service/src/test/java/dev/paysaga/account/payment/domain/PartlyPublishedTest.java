@@ -166,17 +166,9 @@ class PartlyPublishedTest {
             """)
     void a_pay_out_is_restored_once_beside_an_equal_suspension_of_release_0_4_0(
             int paid, boolean resolutionFirst, String later) {
-        var lost = new CardStory().play("unrefundable");
-        var split = new CardChange(lost.payment, lost.accounts);
-        UnwantedCards.replaceSuspended(500, split);
-        UnwantedCards.suspend(500, split);
-        lost.apply(split.decision());
+        CardStory lost = equalSuspensions();
         CardStory restored = upTo(lost.decisions.size(), lost);
-        AccountWorkOrder open =
-                Objects.requireNonNull(lost.workOrders.get(lost.openWorkOrders().get(paid)));
-        lost.apply(WorkOrderReactions.resolve(
-                PaymentExamples.resolve(open, "PAY_OUT", null, null), open, lost.payment, lost.accounts));
-        List<SpecificRecord> events = lost.decisions.getLast().events();
+        List<SpecificRecord> events = payOut(paid, lost);
         int before = lost.decisions.size();
 
         lost.play(later).decisions.stream().skip(before).forEach(first -> restored.restore(first.events(), List.of()));
@@ -186,6 +178,61 @@ class PartlyPublishedTest {
         assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(500);
         assertThat(restored.balances()).isEqualTo(lost.balances());
         assertThat(restored.openWorkOrders()).hasSize(1).isEqualTo(lost.openWorkOrders());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 200", "1, 200", "0, 500", "1, 500"})
+    void a_later_balance_alone_does_not_double_the_pay_out_of_an_equal_suspension(int paid, long refunded) {
+        CardStory lost = equalSuspensions();
+        CardStory restored = upTo(lost.decisions.size(), lost);
+        List<SpecificRecord> events = payOut(paid, lost);
+        String later = "CAPTURED 1000 out:" + refunded + ":SUCCEEDED";
+        List<SpecificRecord> balance = lost.play(later).decisions.getLast().events().stream()
+                .filter(PaymentBalanceChanged.class::isInstance)
+                .toList();
+
+        restored.restore(balance, List.of());
+        restored.restore(events, List.of());
+        restored.play(later);
+
+        assertThat(balance).hasSize(1);
+        assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(500);
+        assertThat(restored.balances()).isEqualTo(lost.balances());
+        assertThat(restored.openWorkOrders()).isEqualTo(lost.openWorkOrders());
+    }
+
+    @Test
+    void two_pay_outs_of_equal_suspensions_are_restored_although_the_second_has_no_balance_and_comes_first() {
+        CardStory lost = equalSuspensions();
+        CardStory restored = upTo(lost.decisions.size(), lost);
+        List<SpecificRecord> first = payOut(0, lost);
+        List<SpecificRecord> second = payOut(0, lost).stream()
+                .filter(WorkOrderResolved.class::isInstance)
+                .toList();
+
+        restored.restore(second, List.of());
+        restored.restore(first, List.of());
+
+        assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(1000);
+        assertThat(restored.openWorkOrders()).isEmpty();
+    }
+
+    private static CardStory equalSuspensions() {
+        var story = new CardStory().play("unrefundable");
+        var split = new CardChange(story.payment, story.accounts);
+        UnwantedCards.replaceSuspended(500, split);
+        UnwantedCards.suspend(500, split);
+        story.apply(split.decision());
+        return story;
+    }
+
+    /** @param index among the open work orders */
+    private static List<SpecificRecord> payOut(int index, CardStory story) {
+        AccountWorkOrder open = Objects.requireNonNull(
+                story.workOrders.get(story.openWorkOrders().get(index)));
+        story.apply(WorkOrderReactions.resolve(
+                PaymentExamples.resolve(open, "PAY_OUT", null, null), open, story.payment, story.accounts));
+        return story.decisions.getLast().events();
     }
 
     @ParameterizedTest
