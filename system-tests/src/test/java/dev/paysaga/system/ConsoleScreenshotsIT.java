@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** Takes the pictures in {@code docs/images} from a running stack. Only with {@code -Dpaysaga.screenshots}; the fonts are the machine's. */
@@ -98,11 +97,10 @@ class ConsoleScreenshotsIT {
 
     private static void click(Browser browser, String selector) {
         new WebDriverWait(browser.driver(), PATIENCE)
-                .ignoring(StaleElementReferenceException.class)
-                .until(driver -> {
+                .until(driver -> StaleElements.holds(() -> {
                     driver.findElement(By.cssSelector(selector)).click();
                     return true;
-                });
+                }));
     }
 
     private static void until(Browser browser, String condition) {

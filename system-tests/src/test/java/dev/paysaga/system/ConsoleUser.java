@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
@@ -199,7 +198,7 @@ final class ConsoleUser implements AutoCloseable {
     private static ConditionFactory patiently() {
         return await().pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .ignoreException(StaleElementReferenceException.class)
+                .ignoreExceptionsMatching(StaleElements::caused)
                 .atMost(WAIT);
     }
 

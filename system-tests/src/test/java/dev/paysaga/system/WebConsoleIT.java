@@ -26,8 +26,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.StaleElementReferenceException;
-import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
@@ -291,19 +289,6 @@ class WebConsoleIT {
         new WebDriverWait(browser.driver(), PATIENCE)
                 .withMessage(() -> what + ", on " + browser.driver().getCurrentUrl() + ": "
                         + browser.driver().findElement(By.tagName("body")).getText())
-                .ignoring(StaleElementReferenceException.class)
-                .until(any -> evaluate(condition));
-    }
-
-    /** During a navigation, ChromeDriver can report a stale element as an unknown error. */
-    private static boolean evaluate(BooleanSupplier condition) {
-        try {
-            return condition.getAsBoolean();
-        } catch (WebDriverException e) {
-            if (String.valueOf(e.getMessage()).contains("Node with given id does not belong to the document")) {
-                throw new StaleElementReferenceException("the page was replaced", e);
-            }
-            throw e;
-        }
+                .until(any -> StaleElements.holds(condition));
     }
 }
