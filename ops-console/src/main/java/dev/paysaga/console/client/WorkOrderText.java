@@ -311,8 +311,8 @@ public record WorkOrderText(
     public WorkOrderText aboutManualRefund(String amount) {
         return new WorkOrderText(
                 what + " It is a manual refund, and a database recovery may have assumed its amount.",
-                "Ask the colleague who made it. If the payer got less than " + amount
-                        + ", that colleague must pay the rest. Then answer which failed refunds it repeats.",
+                "First check its amount with the colleague who made it. If they have sent less than " + amount
+                        + " for it in total, they must pay the rest. " + advice,
                 null);
     }
 

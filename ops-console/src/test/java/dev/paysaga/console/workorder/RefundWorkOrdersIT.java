@@ -186,15 +186,20 @@ class RefundWorkOrdersIT extends LedgerServer {
         assertThat(get(selection(path))).contains("No action applies");
     }
 
-    @Test
-    void a_question_about_a_manual_refund_asks_for_a_check_of_its_amount() throws Exception {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            BY_STAFF      | failed refunds of this order cannot be retried
+            PAYER_WAITING | After your answer, Paysaga sends the waiting refund
+            """)
+    void a_question_about_a_manual_refund_also_asks_for_a_check_of_its_amount(String cause, String advice)
+            throws Exception {
         String path = workOrder(
                 "REFUND_UNCLEAR",
                 5000,
                 "R-1 3000 FAILED; R-2 2000 FAILED; ~paid-1 5000 PAID_OUT unclear=5000 asked=1",
-                "");
+                "\"subject\": {\"currency\": \"EUR\", \"amount\": 5000, \"cause\": \"" + cause + "\"}");
 
-        assertThat(get(path)).contains("If the payer got less than 50.00 EUR, that colleague must pay the rest.");
+        assertThat(get(path)).containsSubsequence("If they have sent less than 50.00 EUR for it in total", advice);
     }
 
     @Test

@@ -63,7 +63,7 @@ class PartlyPublishedTest {
             assertThat(openAmounts(restored)).containsExactly("REFUND_UNCLEAR 500");
             assertThat(restored.workOrders.values())
                     .filteredOn(AccountWorkOrder::isOpen)
-                    .allMatch(open -> open.detail().contains("If the payer got less than 5.00 EUR"));
+                    .allMatch(open -> open.detail().contains("has sent less than 5.00 EUR for it in total"));
             restored.play("refund retry 200");
             inquire(restored, shown);
             assertThat(restored.sendable()).isEmpty();

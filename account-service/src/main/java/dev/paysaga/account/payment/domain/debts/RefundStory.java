@@ -55,8 +55,8 @@ public record RefundStory(RefundDebts debts, String currency) {
     /** See {@link RefundDebts#paidForUnknown}. */
     private String assumedAmount(RefundPurpose asked) {
         return RefundKind.of(asked.refundNo()) == RefundKind.PAID_ELSEWHERE
-                ? "A database recovery may have assumed this amount. If the payer got less than "
-                        + format(asked.amount()) + ", the colleague who chose PAY_OUT must pay the rest. "
+                ? "A database recovery may have assumed this amount. If the colleague who chose PAY_OUT has sent less than "
+                        + format(asked.amount()) + " for it in total, they must pay the rest. "
                 : "";
     }
 
