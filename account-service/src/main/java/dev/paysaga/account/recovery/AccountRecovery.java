@@ -87,7 +87,8 @@ public final class AccountRecovery implements DecisionRecovery {
     @Override
     public Set<UUID> restore(List<LostHistory> histories) {
         var causes = new HashSet<UUID>();
-        for (List<Step> round : LostHistory.rounds(histories, PublishedDecisions::stage)) {
+        List<LostHistory> committed = histories.stream().map(CommitOrder::of).toList();
+        for (List<Step> round : LostHistory.rounds(committed, PublishedDecisions::stage)) {
             List<Step> holds = round.stream()
                     .filter(step -> step.event().body() instanceof PaymentAuthorized
                             || step.event().body() instanceof PaymentActionRequired)

@@ -16,6 +16,7 @@ import dev.paysaga.account.recovery.AccountRecovery;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.events.WorkOrderOpened;
@@ -36,6 +37,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -348,6 +350,45 @@ class CardWorkersIT extends CardTestBase {
         assertThat(stripe.traffic().of(Operation.REFUND)).hasSize(1);
         assertThat(openWorkOrders(order)).isEmpty();
         assertLedgerBalances();
+    }
+
+    @Test
+    void a_pay_out_keeps_its_actor_if_the_transaction_of_a_later_balance_began_first() {
+        UUID order = offered();
+        stripe.pay(page(order), TestMethod.IDEAL_NO_REFUND);
+        awaitStatus(order, "CAPTURED");
+        poll(new OrderConfirmed(order, merchant), refund(order, "R1", "EUR", 300));
+        eventually(() -> assertThat(openWorkOrders(order)).hasSize(1));
+        String resolved = "select actor from work_orders where aggregate_id = ? and action = 'PAY_OUT'";
+        int beforePayOut = outboxOf(order).size();
+        post(OPS, "/v1/work-orders/" + openWorkOrders(order).getFirst() + "/resolution", "{'action': 'PAY_OUT'}")
+                .expectStatus()
+                .isOk();
+        String actor = jdbc.sql(resolved).param(order).query(String.class).single();
+        int afterPayOut = outboxOf(order).size();
+        poll(refund(order, "R2", "EUR", 200));
+        eventually(() -> assertThat(outboxOf(order).stream().skip(afterPayOut))
+                .anyMatch(event -> event.body() instanceof PaymentBalanceChanged));
+        workers.stop();
+        List<PublishedEvent> all = outboxOf(order);
+        var byStart = new ArrayList<>(all.subList(0, beforePayOut));
+        all.stream()
+                .skip(afterPayOut)
+                .filter(event -> event.body() instanceof PaymentBalanceChanged)
+                .forEach(event -> byStart.add(begun(1, event)));
+        all.subList(beforePayOut, afterPayOut).forEach(event -> byStart.add(begun(2, event)));
+        lose(order);
+        jdbc.sql("delete from work_orders where aggregate_id = ?").param(order).update();
+        register(admin, stripe).expectStatus().isCreated();
+
+        transaction.executeWithoutResult(status -> recovery.restore(List.of(
+                new LostHistory(order.toString(), byStart, Map.of(newOrder(), byCard(order, merchant, 1000))))));
+
+        assertThat(jdbc.sql(resolved).param(order).query(String.class).list()).containsExactly(actor);
+    }
+
+    private static PublishedEvent begun(long second, PublishedEvent event) {
+        return new PublishedEvent(event.id(), event.cause(), Instant.ofEpochSecond(second), event.body());
     }
 
     private List<PublishedEvent> outboxOf(UUID order) {

@@ -95,23 +95,13 @@ final class PublishedCardWorkOrders {
             change.put(workOrder(id, Kind.REFUND_UNCLEAR, "", change).resolved(resolution));
         } else if (suspended(id, change) instanceof PaymentRefund refund) {
             change.put(CardWorkOrders.refundSuspended(change.before(), refund).resolved(resolution));
-            if (action == ResolutionAction.PAY_OUT && isInLaterBalance(lost, change)) {
-                // That balance has paid an equal suspension instead. The next inquiry suspends what is still owed.
-                UnwantedCards.release(refund, ResolutionAction.RETURN, UnwantedCards.SELF, change);
-            } else {
-                UnwantedCards.release(refund, action, event.getActor(), change);
-            }
+            UnwantedCards.release(refund, action, event.getActor(), change);
         } else if (isRefundUnknown(id, change)) {
             change.put(workOrder(id, Kind.REFUND_UNKNOWN, "", change).resolved(resolution));
             if (returned) {
                 CardWorkOrders.giveUp(id, change);
             }
         }
-    }
-
-    private static boolean isInLaterBalance(PublishedDecisions lost, CardChange change) {
-        return lost.published(PaymentBalanceChanged.class)
-                .anyMatch(own -> own.getVersion() < change.card().published().version());
     }
 
     /** The debt of an open work order whose successor was restored first, because its transaction began first. */

@@ -3,6 +3,7 @@ package dev.paysaga.account.payment.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.recovery.CommitOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentSaga;
@@ -10,10 +11,14 @@ import dev.paysaga.events.RefundCompleted;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;
 import dev.paysaga.events.WorkOrderResolved;
+import dev.paysaga.saga.recovery.LostHistory;
+import dev.paysaga.saga.recovery.PublishedEvent;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
@@ -191,8 +196,7 @@ class PartlyPublishedTest {
                 .filter(PaymentBalanceChanged.class::isInstance)
                 .toList();
 
-        restored.restore(balance, List.of());
-        restored.restore(events, List.of());
+        inCommitOrder(List.of(balance, events)).forEach(decision -> restored.restore(decision, List.of()));
         restored.play(later);
 
         assertThat(balance).hasSize(1);
@@ -215,6 +219,19 @@ class PartlyPublishedTest {
 
         assertThat(restored.payment.balance().paidElsewhere()).isEqualTo(1000);
         assertThat(restored.openWorkOrders()).isEmpty();
+    }
+
+    /** @param decisions by the start of their transactions */
+    private static List<List<SpecificRecord>> inCommitOrder(List<List<SpecificRecord>> decisions) {
+        var published = new ArrayList<PublishedEvent>();
+        for (int start = 0; start < decisions.size(); start++) {
+            UUID cause = UUID.randomUUID();
+            for (SpecificRecord event : decisions.get(start)) {
+                published.add(new PublishedEvent(UUID.randomUUID(), cause, Instant.ofEpochSecond(start), event));
+            }
+        }
+        LostHistory history = CommitOrder.of(new LostHistory("order", published, Map.of()));
+        return history.published().stream().map(history::decision).distinct().toList();
     }
 
     private static CardStory equalSuspensions() {
