@@ -20,6 +20,8 @@ server:
 management:
   server.port: 9083
   endpoints.web.exposure.include: health,info,prometheus,compensations
+  # The console counts restarts by the process's start time.
+  info.process.enabled: true
   endpoint.health.probes.enabled: true
   endpoint.health.group.readiness.include: readinessState,peerAccess
   # Says why something is down. The port is the operators' own.

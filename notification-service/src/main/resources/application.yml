@@ -24,6 +24,8 @@ server:
 management:
   server.port: 9084
   endpoints.web.exposure.include: health,info,prometheus,compensations
+  # The console counts restarts by the process's start time.
+  info.process.enabled: true
   endpoint.health.probes.enabled: true
   endpoint.health.group.readiness.include: readinessState,peerAccess
   # A mail server that is away must not take the service away, too.

@@ -18,6 +18,8 @@ server:
 management:
   server.port: 9081
   endpoints.web.exposure.include: health,info,prometheus,compensations
+  # The console counts restarts by the process's start time.
+  info.process.enabled: true
   endpoint.health.probes.enabled: true
   endpoint.health.group.readiness.include: readinessState,peerAccess
   # The benchmark's yardstick runs with these settings, but without messaging and so without peerAccess.

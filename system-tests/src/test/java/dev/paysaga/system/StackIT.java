@@ -14,9 +14,12 @@ import dev.paysaga.stack.processes.Await;
 import dev.paysaga.stack.processes.embedded.Stack;
 import dev.paysaga.wire.ConfluentWire;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +33,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @OnSharedStack
 @Order(SharedStack.FIRST + 200) // last, because its undecodable records stay in the topics
@@ -120,6 +125,21 @@ class StackIT {
         assertThat(PAYSAGA.run("start", "account").code()).isZero();
 
         assertThat(states(status())).containsEntry("account", "ready");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order", "inventory", "account", "notification"})
+    void each_service_tells_the_console_when_it_started(String service) throws IOException {
+        URI info = URI.create(
+                "http://127.0.0.1:" + stack.ports().management(service).number() + "/actuator/info");
+        try (InputStream body = info.toURL().openStream()) {
+            String start = new ObjectMapper()
+                    .readTree(body)
+                    .requiredAt("/process/startTime")
+                    .asText();
+
+            assertThat(Instant.parse(start)).isInThePast();
+        }
     }
 
     @Test

@@ -88,7 +88,7 @@ final class StatusJobs implements AutoCloseable {
         return latest;
     }
 
-    void check() {
+    synchronized void check() {
         var failing = new ArrayList<String>();
         List<String> restarting = List.of();
         Instant timedOutAt = null;
@@ -96,7 +96,7 @@ final class StatusJobs implements AutoCloseable {
         try {
             List<Instance> replicas = system.read(token.get()).instances();
             failing.addAll(servicesWithout(replicas, replica -> replica.status() == Instance.Status.UP));
-            restarting = outages.record(Instant.now(), servicesWithout(replicas, Instance::mayRun));
+            restarting = outages.record(Instant.now(), servicesWithout(replicas, Instance::mayRun), system.starts());
             timedOutAt = orders.lastTimeout();
             backup = backups.read();
         } catch (RuntimeException e) {

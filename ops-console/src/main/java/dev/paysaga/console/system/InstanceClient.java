@@ -12,11 +12,15 @@ import java.net.http.HttpClient.Version;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,6 +77,37 @@ final class InstanceClient implements AutoCloseable {
                 .stream()
                 .map(CompletableFuture::join)
                 .toList();
+    }
+
+    /** When the replicas that respond started, by service. */
+    Map<String, List<Instant>> starts(Map<String, List<URI>> addresses) {
+        var asked = new HashMap<String, List<CompletableFuture<Optional<Instant>>>>();
+        addresses.forEach((service, names) -> asked.put(
+                service,
+                names.stream()
+                        .flatMap(name -> replicas(name).stream())
+                        .map(address -> CompletableFuture.supplyAsync(() -> askForStart(address), threads))
+                        .toList()));
+        var starts = new HashMap<String, List<Instant>>();
+        asked.forEach((service, replies) -> starts.put(
+                service,
+                replies.stream().flatMap(reply -> reply.join().stream()).toList()));
+        return starts;
+    }
+
+    /** Empty if the replica does not respond, or does not set {@code management.info.process.enabled}. */
+    private Optional<Instant> askForStart(URI address) {
+        try {
+            return Optional.ofNullable(get(address.resolve("/actuator/info"))
+                            .at("/process/startTime")
+                            .asString(null))
+                    .map(Instant::parse);
+        } catch (IOException | JacksonException | DateTimeParseException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /** The address of each replica behind a name. With TLS the name is needed, so that one replica of them is asked. */

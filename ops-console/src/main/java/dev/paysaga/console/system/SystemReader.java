@@ -61,6 +61,11 @@ public final class SystemReader {
         return new SystemState(List.copyOf(found), lag);
     }
 
+    /** When each service's replicas started. Those that do not respond are missing. */
+    public Map<String, List<Instant>> starts() {
+        return instances.starts(properties.instances());
+    }
+
     private List<URI> addresses(String service) {
         return properties.instances().getOrDefault(service, List.of());
     }

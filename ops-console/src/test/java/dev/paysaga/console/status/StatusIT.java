@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.console.fixture.PagesServer;
+import dev.paysaga.console.fixture.StubServices;
 import dev.paysaga.console.status.domain.DiskSpace;
 import dev.paysaga.console.status.domain.ProviderKey;
 import dev.paysaga.saga.workorder.WorkOrder;
@@ -15,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
@@ -37,6 +39,18 @@ class StatusIT extends PagesServer {
 
         // One of order-service's two replicas is down, too.
         assertThat(status.latest().failing()).contains("account").doesNotContain("inventory", "console", "Kafka");
+    }
+
+    @Test
+    void the_check_notices_restarts_that_are_over_before_it_runs() {
+        status.check();
+        for (int restart = 1; restart <= 3; restart++) {
+            assertThat(status.latest().restarting()).isEmpty();
+            StubServices.startedAt = Instant.ofEpochSecond(restart);
+            status.check();
+        }
+
+        assertThat(status.latest().restarting()).containsExactly("order");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -100,13 +101,42 @@ class StatusTest {
         var found = new StringBuilder();
         for (int minute = 0; minute < checks.length(); minute++) {
             Instant at = NOW.plus(Duration.ofMinutes(minute));
-            List<String> restarting = outages.record(at, checks.charAt(minute) == 'x' ? List.of("order") : List.of());
+            List<String> restarting =
+                    outages.record(at, checks.charAt(minute) == 'x' ? List.of("order") : List.of(), Map.of());
             found.append(
                     new Status(at, List.of(), restarting, false, null, null, null)
                                     .problems()
                                     .isEmpty()
                             ? '.'
                             : '!');
+        }
+        assertThat(found).hasToString(expected);
+    }
+
+    /** One check per minute. Each digit is the minute in which a replica started; x is an outage, and ? no response. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            0 1 2 3 3 3,         ...!!.
+            0 ? 2 ? 4 ? 6,       ......!
+            0 x 2 x 4 4 6,       ......!
+            0 x1 1 x3 3 3,       ......
+            00 01 21 23 43 45,   ......
+            0 01 0 1 0 1 0 1,    ........
+            00 11 22 33,         ...!
+            """)
+    void a_restart_between_two_checks_counts_once_unless_another_replica_kept_running(String checks, String expected) {
+        var outages = new Outages();
+        var found = new StringBuilder();
+        for (String check : checks.split(" ", -1)) {
+            List<Instant> starts = check.chars()
+                    .filter(Character::isDigit)
+                    .mapToObj(digit -> NOW.plus(Duration.ofMinutes(digit - '0')))
+                    .toList();
+            List<String> restarting = outages.record(
+                    NOW.plus(Duration.ofMinutes(found.length())),
+                    check.contains("x") ? List.of("order") : List.of(),
+                    Map.of("order", starts));
+            found.append(restarting.isEmpty() ? '.' : '!');
         }
         assertThat(found).hasToString(expected);
     }
