@@ -96,7 +96,8 @@ final class StatusJobs implements AutoCloseable {
         try {
             List<Instance> replicas = system.read(token.get()).instances();
             failing.addAll(servicesWithout(replicas, replica -> replica.status() == Instance.Status.UP));
-            restarting = outages.record(Instant.now(), servicesWithout(replicas, Instance::mayRun), system.starts());
+            restarting =
+                    outages.record(Instant.now(), servicesWithout(replicas, Instance::mayRun), system.starts(replicas));
             timedOutAt = orders.lastTimeout();
             backup = backups.read();
         } catch (RuntimeException e) {

@@ -1,5 +1,8 @@
 package dev.paysaga.console.system;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.shared.SystemProperties;
@@ -61,9 +64,16 @@ public final class SystemReader {
         return new SystemState(List.copyOf(found), lag);
     }
 
-    /** When each service's replicas started. Those that do not respond are missing. */
-    public Map<String, List<Instant>> starts() {
-        return instances.starts(properties.instances());
+    /**
+     * When each service's running replicas started. A service is missing if one of them does not say, because it is slow or of an older
+     * release.
+     */
+    public Map<String, List<Instant>> starts(List<Instance> replicas) {
+        Map<String, Long> running =
+                replicas.stream().filter(Instance::mayRun).collect(groupingBy(Instance::service, counting()));
+        var starts = new TreeMap<>(instances.starts(properties.instances()));
+        starts.entrySet().removeIf(service -> service.getValue().size() < running.getOrDefault(service.getKey(), 0L));
+        return starts;
     }
 
     private List<URI> addresses(String service) {

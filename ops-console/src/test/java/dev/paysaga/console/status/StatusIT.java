@@ -7,6 +7,8 @@ import dev.paysaga.console.fixture.PagesServer;
 import dev.paysaga.console.fixture.StubServices;
 import dev.paysaga.console.status.domain.DiskSpace;
 import dev.paysaga.console.status.domain.ProviderKey;
+import dev.paysaga.console.system.Instance;
+import dev.paysaga.console.system.SystemReader;
 import dev.paysaga.saga.workorder.WorkOrder;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -51,6 +54,14 @@ class StatusIT extends PagesServer {
         }
 
         assertThat(status.latest().restarting()).containsExactly("order");
+    }
+
+    @Test
+    void starts_prove_no_restart_while_a_running_replica_does_not_tell_its_own(@Autowired SystemReader system) {
+        var running = new Instance("order", null, Instance.Status.UP, List.of(), null, null, Map.of(), null, null);
+
+        assertThat(system.starts(List.of(running))).containsEntry("order", List.of(StubServices.startedAt));
+        assertThat(system.starts(List.of(running, running))).doesNotContainKey("order");
     }
 
     @Test
