@@ -2312,7 +2312,7 @@ components:
                   } ]
                 }
               },
-              "doc" : "Units that go back on the shelf once the refund is completed; empty when goods do not come back."
+              "doc" : "The returned units; empty when goods do not come back."
             }, {
               "name" : "mostReturned",
               "type" : [ "null", "long" ],
@@ -2333,12 +2333,9 @@ components:
               "doc" : "True if an operator requested it; null if the merchant's program did.",
               "default" : null
             }, {
-              "name" : "heldRestock",
-              "type" : [ "null", {
-                "type" : "array",
-                "items" : "RestockLine"
-              } ],
-              "doc" : "The units that the merchant named, if they may repeat those of a failed refund. `restock` is then empty, and OrderRefunded or OrderRefundFailed has the units to restock. Null otherwise.",
+              "name" : "restockHeld",
+              "type" : [ "null", "boolean" ],
+              "doc" : "True if `restock` may repeat the units of a failed refund. OrderRefunded or OrderRefundFailed then has the units to restock. Null otherwise.",
               "default" : null
             } ]
           }
@@ -3035,7 +3032,7 @@ components:
                   } ]
                 }
               } ],
-              "doc" : "The units that inventory puts back for this refund, if its RefundRequested has `heldRestock`. Null otherwise: RefundCompleted has them.",
+              "doc" : "The units that inventory puts back for this refund, if its RefundRequested has `restockHeld`. Null otherwise: RefundCompleted has them.",
               "default" : null
             } ]
           }

@@ -262,7 +262,7 @@ class PaymentsIT extends AccountTestBase {
     void a_completed_refund_names_its_held_units_also_when_it_is_read_again() {
         UUID order = captured("EUR");
         List<RestockLine> tea = List.of(new RestockLine("tea", 1L));
-        var request = new RefundRequested(order, merchant, "R1", "EUR", 10L, null, List.of(), null, null, null, tea);
+        var request = new RefundRequested(order, merchant, "R1", "EUR", 10L, null, tea, null, null, null, true);
         var completed = new RefundCompleted(order, merchant, "R1", "EUR", 10L, tea, true);
 
         assertThat(announce(List.of(request))).containsExactly(completed);

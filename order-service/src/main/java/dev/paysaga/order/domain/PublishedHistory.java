@@ -301,7 +301,7 @@ public final class PublishedHistory {
                         RefundTerms.of(event),
                         event.getMostReturned(),
                         Boolean.TRUE.equals(event.getByOperator()),
-                        event.getHeldRestock() != null))
+                        Boolean.TRUE.equals(event.getRestockHeld())))
                 : now;
     }
 

@@ -252,11 +252,11 @@ public final class RefundReactions {
                 now.terms().currency(),
                 refund.amount(),
                 refund.terms().reason(),
-                refund.holdsUnits() ? List.of() : refund.terms().restock(),
+                refund.terms().restock(),
                 refund.mostReturned(),
                 refund.terms().replaces(),
                 refund.byOperator() ? Boolean.TRUE : null,
-                refund.holdsUnits() ? refund.terms().restock() : null);
+                refund.holdsUnits() ? Boolean.TRUE : null);
     }
 
     static OrderRefunded refunded(Refund refund, long refundedAmount, Order now) {

@@ -43,11 +43,7 @@ public record RefundTerms(
     /** The content that a RefundRequested has published. */
     public static RefundTerms of(RefundRequested event) {
         return new RefundTerms(
-                event.getRefundNo(),
-                event.getAmount(),
-                event.getReason(),
-                Objects.requireNonNullElse(event.getHeldRestock(), event.getRestock()),
-                event.getReplaces());
+                event.getRefundNo(), event.getAmount(), event.getReason(), event.getRestock(), event.getReplaces());
     }
 
     /** A program can start to send {@code replaces} between a request and its repetition. */

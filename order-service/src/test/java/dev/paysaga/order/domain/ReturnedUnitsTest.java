@@ -121,6 +121,17 @@ class ReturnedUnitsTest {
         assertThat(units(restored)).isEqualTo(units(order));
     }
 
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = TABLE)
+    void each_request_publishes_the_units_that_the_merchant_named(String method, String steps) {
+        run(method, steps);
+
+        assertThat(order.refunds())
+                .isNotEmpty()
+                .allSatisfy(refund -> assertThat(requestOf(refund.refundNo()).getRestock())
+                        .isEqualTo(refund.terms().restock()));
+    }
+
     private static Map<String, List<?>> units(Order order) {
         return order.refunds().stream()
                 .collect(Collectors.toMap(Refund::refundNo, refund -> List.of(refund.terms(), refund.restocked())));
@@ -171,15 +182,22 @@ class ReturnedUnitsTest {
         assertThat(RefundReactions.request(terms, order)).isInstanceOf(Outcome.Repeated.class);
     }
 
-    private void complete(String number) {
-        RefundRequested request = published.stream()
+    private RefundRequested requestOf(String number) {
+        return published.stream()
                 .filter(RefundRequested.class::isInstance)
                 .map(RefundRequested.class::cast)
                 .filter(event -> event.getRefundNo().equals(number))
                 .findFirst()
                 .orElseThrow();
-        restock(number, request.getRestock());
-        receive(new RefundCompleted(ID, SHOP, number, "EUR", request.getAmount(), request.getRestock()));
+    }
+
+    private void complete(String number) {
+        RefundRequested request = requestOf(number);
+        Boolean held = request.getRestockHeld();
+        if (held == null) {
+            restock(number, request.getRestock());
+        }
+        receive(new RefundCompleted(ID, SHOP, number, "EUR", request.getAmount(), request.getRestock(), held));
     }
 
     private void failUnderEarlierRelease(String number) {

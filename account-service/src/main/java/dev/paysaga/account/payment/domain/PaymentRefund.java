@@ -75,9 +75,11 @@ public record PaymentRefund(
     }
 
     static PaymentRefund pending(RefundRequested request) {
-        List<RestockLine> held = request.getHeldRestock();
         return pending(
-                request.getRefundNo(), request.getAmount(), held == null ? request.getRestock() : held, held != null);
+                request.getRefundNo(),
+                request.getAmount(),
+                request.getRestock(),
+                Boolean.TRUE.equals(request.getRestockHeld()));
     }
 
     static PaymentRefund pending(String refundNo, long amount, List<RestockLine> restock) {

@@ -277,17 +277,7 @@ class PartlyPublishedTest {
         var lost = new CardStory().play("paid");
         CardStory restored = upTo(lost.decisions.size(), lost);
         var request = new RefundRequested(
-                PaymentExamples.ORDER,
-                "m",
-                "r",
-                "EUR",
-                300L,
-                null,
-                List.of(),
-                null,
-                null,
-                null,
-                PaymentExamples.ONE_TEA);
+                PaymentExamples.ORDER, "m", "r", "EUR", 300L, null, PaymentExamples.ONE_TEA, null, null, null, true);
         var completed =
                 new RefundCompleted(PaymentExamples.ORDER, "m", "r", "EUR", 300L, PaymentExamples.ONE_TEA, true);
         lost.receive(request);
