@@ -67,8 +67,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ReleasedDataIT {
 
-    /** After the retention of the topics, so that missing events are no difference. */
-    private static final Instant LATER = Instant.parse("2027-02-01T00:00:00Z");
+    /** After the retention of the topics, so that missing events are no difference. That includes those written during this test. */
+    private static final Instant LATER = Instant.now().plus(Duration.ofDays(30));
 
     private static final List<String> SERVICES = List.of("order", "inventory", "account", "notification");
 

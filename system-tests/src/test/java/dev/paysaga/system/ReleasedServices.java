@@ -65,6 +65,12 @@ final class ReleasedServices implements AutoCloseable {
             // As if the update had taken a moment, so that open orders do not time out.
             jdbc.update("update orders set deadline_at = now() + interval '1 day' where deadline_at is not null");
         }
+        if (released(name).has("provider_calls")) {
+            // Likewise, so that their idempotency keys have not expired. They still predate the server's start, which
+            // counts as a restore.
+            jdbc.update(
+                    "update provider_calls set planned_at = pg_postmaster_start_time() - interval '1 minute' where state = 'PLANNED' and planned_at < now()");
+        }
         if (released(name).has("webhook_endpoints")) {
             redirectWebhooks(jdbc);
         }
@@ -74,6 +80,7 @@ final class ReleasedServices implements AutoCloseable {
         properties.put("saga.consumer.enabled", false);
         properties.put("saga.idempotency.retention", "36500d");
         properties.put("saga.parking.retention", "36500d");
+        properties.put("account.line-detail-retention", "36500d");
         properties.put("paysaga.webhooks.key-file", keyFile.toString());
         properties.put("paysaga.webhooks.allow", "127.0.0.0/8");
         properties.putAll(settings);
