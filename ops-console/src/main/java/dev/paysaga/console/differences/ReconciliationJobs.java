@@ -1,7 +1,10 @@
 package dev.paysaga.console.differences;
 
+import dev.paysaga.console.client.OpsToken;
+import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.differences.OrdersToCompare.Checked;
 import dev.paysaga.console.shared.ConsoleProperties;
+import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.saga.PeriodicTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -30,7 +34,10 @@ final class ReconciliationJobs implements SchedulingConfigurer {
     /** A request wakes the task of its replica. A scheduled reconciliation can begin so many polls late. */
     private static final int IDLE_POLLS = 5;
 
+    private static final String EMPTY_STATEMENT = "v1/statement?sections=&orderId=" + new UUID(0, 0);
+
     private final PeriodicTask task;
+    private final StartingServices starting;
     private final ReconciliationService service;
     private final ReconciliationStore reconciliations;
     private final DifferenceStore differences;
@@ -47,6 +54,8 @@ final class ReconciliationJobs implements SchedulingConfigurer {
             ReconciliationStore reconciliations,
             DifferenceStore differences,
             OrdersToCompare toCompare,
+            ServiceClient client,
+            OpsToken token,
             ConsoleProperties properties,
             MeterRegistry meters) {
         this.service = service;
@@ -54,6 +63,10 @@ final class ReconciliationJobs implements SchedulingConfigurer {
         this.differences = differences;
         this.toCompare = toCompare;
         this.properties = properties;
+        this.starting = new StartingServices(
+                Statements.SERVICES,
+                names -> client.getAll(names, name -> EMPTY_STATEMENT, Object.class, token.get()),
+                clock);
         Duration poll = properties.poll();
         this.task = PeriodicTask.backingOff("reconciliation", poll, poll.multipliedBy(IDLE_POLLS), this::reconcile);
         Gauge.builder("paysaga.reconciliation.differences", reported, AtomicLong::get)
@@ -95,7 +108,8 @@ final class ReconciliationJobs implements SchedulingConfigurer {
 
     private boolean reconcile() {
         try {
-            boolean ran = service.runNext(() -> lastProgress.set(clock.instant()));
+            boolean tooEarly = starting.areAwaited() && !reconciliations.isRequested();
+            boolean ran = !tooEarly && service.runNext(() -> lastProgress.set(clock.instant()));
             reported.set(differences.countReported());
             lastProgress.set(reconciliations.lastDone().orElse(started));
             checked = toCompare.checked();

@@ -57,6 +57,12 @@ public class ReconciliationStore {
         return find(id).orElseThrow();
     }
 
+    /** Whether a requested one has not started yet. */
+    boolean isRequested() {
+        return Boolean.TRUE.equals(jdbc.queryForObject(
+                "select exists (select from reconciliations where status = 'REQUESTED')", Boolean.class));
+    }
+
     public Optional<Reconciliation> find(UUID id) {
         return jdbc.query("select * from reconciliations where id = ?", this::read, id).stream()
                 .findFirst();
