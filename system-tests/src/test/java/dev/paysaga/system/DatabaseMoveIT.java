@@ -125,6 +125,10 @@ final class DatabaseMoveIT {
     @Test
     @Order(2)
     void a_dump_sends_only_the_unsent_rows() throws Exception {
+        // The restore uses about as many transaction ids as this young server has. A real one is far ahead.
+        stack.databases().execute("account", """
+                do $$ begin for i in 1..10000 loop perform pg_current_xact_id(); commit; end loop; end $$
+                """);
         startEmptyServer();
 
         assertHarmless(() -> runFromGuide("pg_restore"));
