@@ -58,7 +58,7 @@ services:
 
   order-2:
     extends: { file: docker-compose.yml, service: order }
-    image: paysaga/order-2:0.8.0 # two builds at once cannot make the same image
+    image: paysaga/order-2:0.9.0 # two builds at once cannot make the same image
     environment: *service
     ports: !override
       - "127.0.0.1:${PAYSAGA_ORDER_2_PORT:-8181}:8080"
@@ -67,7 +67,7 @@ services:
 
   inventory-2:
     extends: { file: docker-compose.yml, service: inventory }
-    image: paysaga/inventory-2:0.8.0
+    image: paysaga/inventory-2:0.9.0
     environment: *other-service
     ports: !override
       - "127.0.0.1:${PAYSAGA_INVENTORY_2_PORT:-8182}:8080"
@@ -76,7 +76,7 @@ services:
 
   account-2:
     extends: { file: docker-compose.yml, service: account }
-    image: paysaga/account-2:0.8.0
+    image: paysaga/account-2:0.9.0
     environment: *other-service
     ports: !override
       - "127.0.0.1:${PAYSAGA_ACCOUNT_2_PORT:-8183}:8080"
@@ -85,7 +85,7 @@ services:
 
   notification-2:
     extends: { file: docker-compose.yml, service: notification }
-    image: paysaga/notification-2:0.8.0
+    image: paysaga/notification-2:0.9.0
     environment: *other-service
     ports: !override
       - "127.0.0.1:${PAYSAGA_NOTIFICATION_2_PORT:-8184}:8080"

@@ -105,7 +105,7 @@ x-service-environment: &service-environment
 
 x-command-line: &command-line
   <<: *hardened
-  image: paysaga/cli:0.8.0
+  image: paysaga/cli:0.9.0
   build: { context: ., target: commands }
 
 # Networks that may get webhooks besides the public ones. The shop's container has a private address, which the engine chooses.
@@ -302,7 +302,7 @@ services:
   # Stands in for Stripe. To connect a merchant: ./paysaga sandbox --merchant acme
   sandbox:
     <<: *service
-    image: paysaga/sandbox:0.8.0
+    image: paysaga/sandbox:0.9.0
     build: { context: ., args: { SERVICE: sandbox, CLASS_ARCHIVE: *class-archive } }
     # The URL is that of its pay pages in this machine's browser.
     command: ["0.0.0.0", "8080", "http://127.0.0.1:${PAYSAGA_SANDBOX_PORT:-8087}", "/data/journal"]
@@ -317,7 +317,7 @@ services:
 
   order:
     <<: *service
-    image: paysaga/order:0.8.0
+    image: paysaga/order:0.9.0
     build: { context: ., args: { SERVICE: order, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, order-data, merchant]
     ports:
@@ -345,7 +345,7 @@ services:
 
   inventory:
     <<: *service
-    image: paysaga/inventory:0.8.0
+    image: paysaga/inventory:0.9.0
     build: { context: ., args: { SERVICE: inventory, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, inventory-data]
     ports:
@@ -365,7 +365,7 @@ services:
 
   account:
     <<: *service
-    image: paysaga/account:0.8.0
+    image: paysaga/account:0.9.0
     build: { context: ., args: { SERVICE: account, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, account-data, provider]
     ports:
@@ -389,7 +389,7 @@ services:
 
   notification:
     <<: *service
-    image: paysaga/notification:0.8.0
+    image: paysaga/notification:0.9.0
     build: { context: ., args: { SERVICE: notification, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, notification-data, merchant]
     ports:
@@ -412,7 +412,7 @@ services:
   # Takes no part in any saga: it reads what is published and what the services state, and compares.
   console:
     <<: *service
-    image: paysaga/console:0.8.0
+    image: paysaga/console:0.9.0
     build: { context: ., args: { SERVICE: console, CLASS_ARCHIVE: *class-archive } }
     networks: [bus, console-data]
     ports:
@@ -451,7 +451,7 @@ services:
   # The sample shop. It seeds the merchant acme, and signs any visitor in to the console: for this machine only.
   shop:
     <<: *service
-    image: paysaga/shop:0.8.0
+    image: paysaga/shop:0.9.0
     build: { context: ., args: { SERVICE: shop, CLASS_ARCHIVE: *class-archive } }
     networks: [merchant, provider]
     ports: ["127.0.0.1:${PAYSAGA_SHOP_PORT:-8088}:8080"]

@@ -44,7 +44,7 @@
     <!-- This POM has all version numbers. One that is used only once stands at its dependency or plugin. -->
     <properties>
         <!-- The version of Paysaga. -->
-        <revision>0.8.0</revision>
+        <revision>0.9.0</revision>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>21</maven.compiler.release>

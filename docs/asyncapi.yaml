@@ -2,7 +2,7 @@
 asyncapi: 3.0.0
 info:
   title: Paysaga
-  version: 0.8.0
+  version: 0.9.0
   description: >-
     The events of the payment saga. Every record's key is the order id (the parked event's, or
     merchantId/outTradeNo, where there is no order); its value is Avro in Confluent's wire format; its headers

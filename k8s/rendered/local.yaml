@@ -495,7 +495,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/account:0.8.0
+        image: paysaga/account:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -646,7 +646,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/console:0.8.0
+        image: paysaga/console:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -803,7 +803,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/inventory:0.8.0
+        image: paysaga/inventory:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -952,7 +952,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/notification:0.8.0
+        image: paysaga/notification:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -1108,7 +1108,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-ht5cc5m85d
-        image: paysaga/order:0.8.0
+        image: paysaga/order:0.9.0
         lifecycle:
           preStop:
             sleep:

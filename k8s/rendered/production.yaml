@@ -328,7 +328,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-f7t855bck2
-        image: paysaga/account:0.8.0
+        image: paysaga/account:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -486,7 +486,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-f7t855bck2
-        image: paysaga/console:0.8.0
+        image: paysaga/console:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -646,7 +646,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-f7t855bck2
-        image: paysaga/inventory:0.8.0
+        image: paysaga/inventory:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -801,7 +801,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-f7t855bck2
-        image: paysaga/notification:0.8.0
+        image: paysaga/notification:0.9.0
         lifecycle:
           preStop:
             sleep:
@@ -965,7 +965,7 @@ spec:
         envFrom:
         - configMapRef:
             name: paysaga-f7t855bck2
-        image: paysaga/order:0.8.0
+        image: paysaga/order:0.9.0
         lifecycle:
           preStop:
             sleep:

@@ -11,7 +11,7 @@ labels:
 images:
   - name: service
     newName: paysaga/console
-    newTag: 0.8.0
+    newTag: 0.9.0
 patches:
   - path: deployment.yaml
   # One is enough: it only watches, and catches up when it comes back.

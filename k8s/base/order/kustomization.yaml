@@ -11,7 +11,7 @@ labels:
 images:
   - name: service
     newName: paysaga/order
-    newTag: 0.8.0
+    newTag: 0.9.0
 patches:
   - path: deployment.yaml
   - path: autoscaler.yaml

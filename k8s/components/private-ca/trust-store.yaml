@@ -8,7 +8,7 @@ spec:
       initContainers:
         - name: trust-store
           # All services' images have the same JVM.
-          image: paysaga/order:0.8.0
+          image: paysaga/order:0.9.0
           command: [bash, /script/trust-store.sh]
           resources:
             requests: { cpu: 100m, memory: 256Mi }

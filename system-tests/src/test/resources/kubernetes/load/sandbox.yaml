@@ -9,7 +9,7 @@ spec:
   securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
   containers:
     - name: sandbox
-      image: paysaga/sandbox:0.8.0
+      image: paysaga/sandbox:0.9.0
       args: ["0.0.0.0", "8080", "http://sandbox:8080", /tmp/journal]
       env: [{ name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1 -Xmx128m" }]
       readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 3 }
