@@ -31,7 +31,7 @@ RUN if [ "$SERVICE" = sandbox ] || [ "$SERVICE" = shop ]; then \
 RUN find /layers -type f -exec touch --date 1980-02-01T00:00Z {} +
 
 FROM build AS cli-jars
-RUN mkdir /cli && cp -r cli/target/lib /cli/ && cp cli/target/local-stack-*[0-9T].jar /cli/paysaga.jar \
+RUN mkdir /cli && cp -r cli/target/lib /cli/ && cp cli/target/cli-*[0-9T].jar /cli/paysaga.jar \
     && rm -f /cli/lib/embedded-postgres-binaries-* \
     && find */src/main/resources/db saga-starter/*/src/main/resources/db -name 'V*.sql' -printf '%f\n' | sort -u > /cli/migrations
 

@@ -242,17 +242,17 @@
             </dependency>
             <dependency>
                 <groupId>dev.paysaga</groupId>
-                <artifactId>payment-sandbox</artifactId>
+                <artifactId>stripe-sandbox</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>dev.paysaga</groupId>
-                <artifactId>local-stack</artifactId>
+                <artifactId>cli</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>dev.paysaga</groupId>
-                <artifactId>stack-lab</artifactId>
+                <artifactId>chaos</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -706,10 +706,10 @@
                                 <fileset>
                                     <directory>${project.build.directory}</directory>
                                     <includes>
-                                        <include>${project.artifactId}-*.jar</include>
+                                        <include>*.jar</include>
                                         <include>lib/paysaga-*.jar</include>
-                                        <include>lib/payment-sandbox-*.jar</include>
-                                        <include>lib/sample-shop-*.jar</include>
+                                        <include>lib/*-sandbox-*.jar</include>
+                                        <include>lib/*shop-*.jar</include>
                                         <include>lib/reconciliation-*.jar</include>
                                         <include>lib/shared-events-*.jar</include>
                                         <include>installation/paysaga-*/**</include>

@@ -89,7 +89,7 @@
             <dependencies>
                 <dependency>
                     <groupId>dev.paysaga</groupId>
-                    <artifactId>payment-sandbox</artifactId>
+                    <artifactId>stripe-sandbox</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

@@ -7,7 +7,7 @@
         <version>${revision}</version>
         <relativePath>../pom.xml</relativePath>
     </parent>
-    <artifactId>stack-lab</artifactId>
+    <artifactId>chaos</artifactId>
     <description>Chaos and benchmarks: the commands "paysaga chaos" and "paysaga bench".</description>
 
     <properties>
@@ -18,7 +18,7 @@
     <dependencies>
         <dependency>
             <groupId>dev.paysaga</groupId>
-            <artifactId>local-stack</artifactId>
+            <artifactId>cli</artifactId>
         </dependency>
         <dependency>
             <!-- The yardsticks' HTTP front runs on the libraries of order-service. -->

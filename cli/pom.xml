@@ -7,7 +7,7 @@
         <version>${revision}</version>
         <relativePath>../pom.xml</relativePath>
     </parent>
-    <artifactId>local-stack</artifactId>
+    <artifactId>cli</artifactId>
 
     <properties>
         <module.suite>${suite.system}</module.suite>
@@ -31,12 +31,12 @@
         </dependency>
         <dependency>
             <groupId>dev.paysaga</groupId>
-            <artifactId>payment-sandbox</artifactId>
+            <artifactId>stripe-sandbox</artifactId>
         </dependency>
         <dependency>
             <!-- Runs as a process of its own, from this module's folder of jars. -->
             <groupId>dev.paysaga</groupId>
-            <artifactId>sample-shop</artifactId>
+            <artifactId>shop</artifactId>
             <version>${project.version}</version>
             <scope>runtime</scope>
         </dependency>
@@ -109,7 +109,7 @@
                 <configuration>
                     <archive>
                         <manifest>
-                            <mainClass>dev.paysaga.stack.Main</mainClass>
+                            <mainClass>dev.paysaga.cli.Main</mainClass>
                             <addClasspath>true</addClasspath>
                             <classpathPrefix>lib/</classpathPrefix>
                         </manifest>

@@ -7,7 +7,7 @@
         <version>${revision}</version>
         <relativePath>../pom.xml</relativePath>
     </parent>
-    <artifactId>payment-sandbox</artifactId>
+    <artifactId>stripe-sandbox</artifactId>
     <description>A stand-in for Stripe with a pay page and injectable faults.</description>
 
     <properties>

@@ -33,11 +33,11 @@
         </dependency>
         <dependency>
             <groupId>dev.paysaga</groupId>
-            <artifactId>local-stack</artifactId>
+            <artifactId>cli</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.paysaga</groupId>
-            <artifactId>stack-lab</artifactId>
+            <artifactId>chaos</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.paysaga</groupId>

@@ -7,7 +7,7 @@
         <version>${revision}</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
-    <artifactId>sample-shop</artifactId>
+    <artifactId>shop</artifactId>
     <description>Example: a shop on the merchant API</description>
 
     <properties>

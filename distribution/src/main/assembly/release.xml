@@ -43,7 +43,7 @@
             <directory>../cli/target</directory>
             <outputDirectory>app</outputDirectory>
             <includes>
-                <include>local-stack-${project.version}.jar</include>
+                <include>cli-${project.version}.jar</include>
                 <include>lib/*.jar</include>
             </includes>
             <excludes>

@@ -1,4 +1,4 @@
-@import dev.paysaga.stack.chaos.page.Plot
+@import dev.paysaga.chaos.page.Plot
 @param Plot plot
 !{int top = plot.rows() * Plot.ROW + 12;}
 <figure>

@@ -1,7 +1,7 @@
-@import dev.paysaga.stack.chaos.page.OrderTime
-@import dev.paysaga.stack.chaos.page.RunPage
-@import dev.paysaga.stack.chaos.verdict.StepTable
-@import dev.paysaga.stack.chaos.verdict.Verdict
+@import dev.paysaga.chaos.page.OrderTime
+@import dev.paysaga.chaos.page.RunPage
+@import dev.paysaga.chaos.verdict.StepTable
+@import dev.paysaga.chaos.verdict.Verdict
 @import java.time.temporal.ChronoUnit
 @param RunPage page
 !{var result = page.result();}

@@ -1,6 +1,6 @@
 @import dev.paysaga.reconciliation.Difference
-@import dev.paysaga.stack.chaos.page.RunPage
-@import dev.paysaga.stack.chaos.verdict.StepTable
+@import dev.paysaga.chaos.page.RunPage
+@import dev.paysaga.chaos.verdict.StepTable
 @import java.util.List
 @param StepTable table
 @param List<Difference> wrong

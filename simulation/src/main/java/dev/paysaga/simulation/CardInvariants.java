@@ -4,8 +4,8 @@ import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 import static dev.paysaga.simulation.PaymentInvariants.each;
 
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.PaymentRefund;

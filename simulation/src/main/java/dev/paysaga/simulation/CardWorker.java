@@ -1,8 +1,8 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.CallRules;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;

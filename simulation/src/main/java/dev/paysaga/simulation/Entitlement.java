@@ -1,7 +1,7 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.events.RefundKind;

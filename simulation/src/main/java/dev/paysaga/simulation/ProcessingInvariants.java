@@ -7,7 +7,7 @@ import static dev.paysaga.simulation.CardInvariants.wasAbandoned;
 import static dev.paysaga.simulation.PaymentInvariants.each;
 import static java.time.Duration.ZERO;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.explorer.Invariant;

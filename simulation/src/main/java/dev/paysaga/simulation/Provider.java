@@ -1,8 +1,8 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -1,11 +1,11 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.BalanceTransaction;
-import dev.paysaga.account.domain.provider.Snapshot.Refund;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
-import dev.paysaga.account.domain.provider.Snapshot.ReviewStatus;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.BalanceTransaction;
+import dev.paysaga.account.provider.domain.Snapshot.Refund;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Snapshot.ReviewStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

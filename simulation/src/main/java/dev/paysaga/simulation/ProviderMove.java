@@ -1,10 +1,10 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Outcome.Trace;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Outcome.Trace;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.CardCalls;

@@ -1,13 +1,13 @@
 package dev.paysaga.simulation;
 
-import static dev.paysaga.account.domain.provider.Snapshot.RefundStatus.FAILED;
-import static dev.paysaga.account.domain.provider.Snapshot.RefundStatus.PENDING;
-import static dev.paysaga.account.domain.provider.Snapshot.RefundStatus.SUCCEEDED;
+import static dev.paysaga.account.provider.domain.Snapshot.RefundStatus.FAILED;
+import static dev.paysaga.account.provider.domain.Snapshot.RefundStatus.PENDING;
+import static dev.paysaga.account.provider.domain.Snapshot.RefundStatus.SUCCEEDED;
 import static dev.paysaga.explorer.Command.Origin.OUTSIDE;
 import static dev.paysaga.explorer.Command.Origin.SYSTEM;
 
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
-import dev.paysaga.account.domain.provider.Snapshot.ReviewStatus;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Snapshot.ReviewStatus;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.explorer.Command;

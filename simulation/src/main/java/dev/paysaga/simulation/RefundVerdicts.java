@@ -1,6 +1,6 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.Payment;

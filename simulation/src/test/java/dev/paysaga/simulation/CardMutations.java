@@ -3,8 +3,8 @@ package dev.paysaga.simulation;
 import static dev.paysaga.simulation.SampleData.EUR;
 import static java.util.Objects.requireNonNull;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Card.Fact;

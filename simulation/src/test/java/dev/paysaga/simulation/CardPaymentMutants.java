@@ -1,7 +1,7 @@
 package dev.paysaga.simulation;
 
-import static dev.paysaga.account.domain.provider.Snapshot.RefundStatus.PENDING;
-import static dev.paysaga.account.domain.provider.Snapshot.RefundStatus.SUCCEEDED;
+import static dev.paysaga.account.provider.domain.Snapshot.RefundStatus.PENDING;
+import static dev.paysaga.account.provider.domain.Snapshot.RefundStatus.SUCCEEDED;
 import static dev.paysaga.simulation.CardMutations.REAL;
 import static dev.paysaga.simulation.CardMutations.call;
 import static dev.paysaga.simulation.CardMutations.changed;
@@ -34,8 +34,8 @@ import static dev.paysaga.simulation.SampleData.MERCHANT;
 import static dev.paysaga.simulation.SampleData.ORDER;
 import static dev.paysaga.simulation.SampleData.PRICE;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.CallRules;
 import dev.paysaga.account.payment.domain.Card.Fact;

@@ -32,8 +32,8 @@ import static dev.paysaga.simulation.SampleData.MERCHANT;
 import static dev.paysaga.simulation.SampleData.ORDER;
 import static dev.paysaga.simulation.SampleData.PRICE;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;

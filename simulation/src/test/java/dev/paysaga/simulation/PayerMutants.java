@@ -17,7 +17,7 @@ import static dev.paysaga.simulation.PayerSideTest.REFUNDED_AND_DISPUTED;
 import static dev.paysaga.simulation.PayerSideTest.REFUND_LOST;
 import static dev.paysaga.simulation.PayerSideTest.UNREFUNDABLE;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Decision;

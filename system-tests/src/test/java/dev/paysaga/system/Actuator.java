@@ -1,6 +1,6 @@
 package dev.paysaga.system;
 
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.cli.processes.embedded.Stack;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

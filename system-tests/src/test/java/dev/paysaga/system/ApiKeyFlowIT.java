@@ -3,9 +3,9 @@ package dev.paysaga.system;
 import static dev.paysaga.system.SharedStack.PAYSAGA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.client.Answer;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Await;
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.cli.processes.Databases;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;

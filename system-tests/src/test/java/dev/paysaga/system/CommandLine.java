@@ -2,10 +2,10 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.processes.Layout;
-import dev.paysaga.stack.processes.Ports;
-import dev.paysaga.stack.processes.compose.ComposeSystem;
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.cli.processes.Ports;
+import dev.paysaga.cli.processes.compose.ComposeSystem;
+import dev.paysaga.cli.processes.embedded.Stack;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

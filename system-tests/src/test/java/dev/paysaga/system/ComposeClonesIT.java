@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.stack.processes.Layout;
-import dev.paysaga.stack.processes.compose.ComposeSystem;
+import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.cli.processes.compose.ComposeSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

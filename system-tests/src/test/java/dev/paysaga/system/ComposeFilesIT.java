@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.paysaga.stack.processes.Await;
-import dev.paysaga.stack.processes.Layout;
+import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.stack.chaos.Chaos;
-import dev.paysaga.stack.chaos.verdict.ChaosResult;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.Ports;
-import dev.paysaga.stack.processes.compose.ComposeSystem;
+import dev.paysaga.chaos.Chaos;
+import dev.paysaga.chaos.verdict.ChaosResult;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.Ports;
+import dev.paysaga.cli.processes.compose.ComposeSystem;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.paysaga.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.processes.Await;
+import dev.paysaga.cli.processes.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.Ports;
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.Ports;
+import dev.paysaga.cli.processes.embedded.Stack;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

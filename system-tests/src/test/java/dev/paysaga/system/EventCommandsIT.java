@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.reconciliation.ConsumerLag;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.stack.processes.Await;
+import dev.paysaga.cli.processes.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

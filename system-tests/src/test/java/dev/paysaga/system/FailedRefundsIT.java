@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxFault;
-import dev.paysaga.stack.client.Answer;
+import dev.paysaga.cli.client.Answer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;

@@ -2,8 +2,8 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

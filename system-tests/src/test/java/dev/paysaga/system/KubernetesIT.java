@@ -3,8 +3,8 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.Layout;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.paysaga.stack.chaos.Chaos;
-import dev.paysaga.stack.chaos.verdict.ChaosResult;
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.Layout;
+import dev.paysaga.chaos.Chaos;
+import dev.paysaga.chaos.verdict.ChaosResult;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.Layout;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.paysaga.system;
 
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.Layout;
-import dev.paysaga.stack.processes.PaymentSystem;
-import dev.paysaga.stack.processes.Ports;
-import dev.paysaga.stack.processes.Secrets;
-import dev.paysaga.stack.processes.StopResult;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.cli.processes.Ports;
+import dev.paysaga.cli.processes.Secrets;
+import dev.paysaga.cli.processes.StopResult;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.List;

@@ -6,8 +6,8 @@ import static dev.paysaga.system.CardShop.TIME_LIMIT;
 import static dev.paysaga.system.CardShop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.client.Answer;
-import dev.paysaga.stack.client.Merchant;
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.Merchant;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;

@@ -3,10 +3,10 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.embedded.Stack;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

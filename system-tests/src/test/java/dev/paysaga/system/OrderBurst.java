@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.simulation.history.History;
 import dev.paysaga.simulation.history.HistoryReplay;
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.processes.embedded.Stack;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

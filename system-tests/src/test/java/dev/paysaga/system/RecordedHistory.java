@@ -5,7 +5,7 @@ import dev.paysaga.saga.EventIds;
 import dev.paysaga.simulation.history.History;
 import dev.paysaga.simulation.history.History.Published;
 import dev.paysaga.simulation.history.History.Transition;
-import dev.paysaga.stack.processes.PaymentSystem;
+import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.UndecodableEvent;

@@ -12,7 +12,7 @@ import dev.paysaga.reconciliation.PublishedEvent;
 import dev.paysaga.reconciliation.Report;
 import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.reconciliation.Window;
-import dev.paysaga.stack.processes.Await;
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.TestTokens;
 import java.io.IOException;

@@ -62,7 +62,7 @@ class ReleasedLibrariesIT {
                 PUBLISHED,
                 "-DaltDeploymentRepository=release::" + release.toUri());
         assertThat(release.resolve("dev/paysaga"))
-                .isDirectoryNotContaining("glob:**/{*-service,local-stack,simulation,system-tests}");
+                .isDirectoryNotContaining("glob:**/{*-service,cli,simulation,system-tests}");
         assertThat(release.resolve("dev/paysaga/saga-starter/" + Repository.version()))
                 .isDirectoryContaining("glob:**-sources.jar")
                 .isDirectoryContaining("glob:**-javadoc.jar")

@@ -2,12 +2,12 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.client.Answer;
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Await;
-import dev.paysaga.stack.processes.embedded.Stack;
-import dev.paysaga.stack.reconcile.Reconciliation;
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.cli.reconcile.Reconciliation;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.paysaga.stack.chaos.Chaos;
-import dev.paysaga.stack.chaos.Rollout;
-import dev.paysaga.stack.client.Repeats;
-import dev.paysaga.stack.processes.embedded.Stack;
-import dev.paysaga.stack.reconcile.Reconciliation;
-import dev.paysaga.stack.restart.GracefulRestart;
+import dev.paysaga.chaos.Chaos;
+import dev.paysaga.chaos.Rollout;
+import dev.paysaga.cli.client.Repeats;
+import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.cli.reconcile.Reconciliation;
+import dev.paysaga.cli.restart.GracefulRestart;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.chaos.Chaos;
-import dev.paysaga.stack.chaos.verdict.ChaosResult;
-import dev.paysaga.stack.processes.Await;
-import dev.paysaga.stack.processes.Databases;
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.chaos.Chaos;
+import dev.paysaga.chaos.verdict.ChaosResult;
+import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.embedded.Stack;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,11 +3,11 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.stack.bench.ConsoleClient;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.events.Tail;
-import dev.paysaga.stack.processes.PaymentSystem;
-import dev.paysaga.stack.reconcile.Reconciliation;
+import dev.paysaga.chaos.bench.ConsoleClient;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.events.Tail;
+import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.cli.reconcile.Reconciliation;
 import dev.paysaga.wire.ConfluentWire;
 import java.io.IOException;
 import java.nio.file.Files;

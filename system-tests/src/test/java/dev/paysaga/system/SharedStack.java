@@ -1,6 +1,6 @@
 package dev.paysaga.system;
 
-import dev.paysaga.stack.processes.Layout;
+import dev.paysaga.cli.processes.Layout;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.BeforeAllCallback;

@@ -2,8 +2,8 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.processes.Await;
-import dev.paysaga.stack.processes.PaymentSystem;
+import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.PaymentSystem;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

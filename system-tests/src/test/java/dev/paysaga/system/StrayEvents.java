@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.events.JsonEvents;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.events.JsonEvents;
 import dev.paysaga.wire.ConfluentWire;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,9 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.hooks.WebhookReceiver;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.hooks.WebhookReceiver;
 import dev.paysaga.system.OtlpReceiver.Span;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -2,8 +2,8 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.Databases;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Databases;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

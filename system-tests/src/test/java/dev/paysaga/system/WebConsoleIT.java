@@ -2,9 +2,9 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.stack.client.Merchant;
-import dev.paysaga.stack.client.Services;
-import dev.paysaga.stack.processes.embedded.Stack;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.embedded.Stack;
 import dev.paysaga.testkit.browser.Browser;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,7 +3,7 @@ package dev.paysaga.account.cards;
 import dev.paysaga.account.cards.CardQueue.Claim;
 import dev.paysaga.account.cards.CardQueue.End;
 import dev.paysaga.account.cards.CardQueue.Held;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.AccountMetrics;
 import dev.paysaga.account.payment.LockRequest;
 import dev.paysaga.account.payment.LockedPayments;

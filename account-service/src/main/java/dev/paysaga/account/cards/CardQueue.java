@@ -3,7 +3,7 @@ package dev.paysaga.account.cards;
 import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.account.cards.domain.KeyState;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.CardStore;
 import dev.paysaga.account.payment.domain.CardWait;

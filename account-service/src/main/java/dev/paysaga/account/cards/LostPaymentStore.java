@@ -1,7 +1,7 @@
 package dev.paysaga.account.cards;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.PaymentProvider.OrderPage;

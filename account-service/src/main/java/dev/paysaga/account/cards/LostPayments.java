@@ -2,9 +2,9 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.LostPaymentStore.Check;
 import dev.paysaga.account.cards.domain.LostPayment;
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.PaymentProvider;

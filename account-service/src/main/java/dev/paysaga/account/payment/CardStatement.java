@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;

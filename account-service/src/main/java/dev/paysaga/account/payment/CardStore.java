@@ -2,8 +2,8 @@ package dev.paysaga.account.payment;
 
 import static dev.paysaga.saga.jdbc.Rows.column;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.CardCalls;

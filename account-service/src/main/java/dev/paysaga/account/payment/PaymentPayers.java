@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.domain.provider.Snapshot.Payer;
+import dev.paysaga.account.provider.domain.Snapshot.Payer;
 import dev.paysaga.saga.StorableText;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.RoundTrip;

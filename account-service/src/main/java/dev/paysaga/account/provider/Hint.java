@@ -1,6 +1,6 @@
 package dev.paysaga.account.provider;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

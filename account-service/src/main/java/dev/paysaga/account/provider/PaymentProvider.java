@@ -1,8 +1,8 @@
 package dev.paysaga.account.provider;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.statements.Line;
 import java.time.Instant;
 import java.time.ZonedDateTime;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.AccountTestBase;
 import dev.paysaga.account.cards.CardQueue.Claim;
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.LockedPayments;
 import dev.paysaga.account.payment.PaymentBatches;
 import dev.paysaga.account.provider.Hint;

@@ -2,8 +2,8 @@ package dev.paysaga.account.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.settlement.LineMatching;
 import dev.paysaga.events.OrderCanceled;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
-import dev.paysaga.account.domain.provider.Snapshot.Status;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Snapshot.Status;
 import dev.paysaga.statements.Line;
 import java.time.Duration;
 import java.time.Instant;

@@ -262,7 +262,7 @@ final class ArchitectureTest {
             .resideInAPackage(STARTER)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(EVENTS, "dev.paysaga.stack..", "dev.paysaga.simulation..")
+            .resideInAnyPackage(EVENTS, "dev.paysaga.cli..", "dev.paysaga.chaos..", "dev.paysaga.simulation..")
             .orShould()
             .dependOnClassesThat()
             .resideInAnyPackage(SERVICE_PACKAGES)
@@ -328,7 +328,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule the_local_stack_does_not_use_classes_of_services = noClasses()
             .that()
-            .resideInAPackage("dev.paysaga.stack..")
+            .resideInAnyPackage("dev.paysaga.cli..", "dev.paysaga.chaos..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(SERVICE_PACKAGES)

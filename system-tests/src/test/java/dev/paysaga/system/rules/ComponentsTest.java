@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonElement;
-import dev.paysaga.stack.processes.Layout;
+import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.system.KubernetesReadme;
 import dev.paysaga.system.Repository;
 import java.io.IOException;

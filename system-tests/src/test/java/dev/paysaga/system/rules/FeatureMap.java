@@ -63,7 +63,7 @@ final class FeatureMap {
         return new TreeMap<>(Map.of(
                 "account-service", read("account-service", "dev.paysaga.account"),
                 "ops-console", read("ops-console", "dev.paysaga.console"),
-                "cli", read("cli", "dev.paysaga.stack")));
+                "cli", read("cli", "dev.paysaga.cli")));
     }
 
     private static FeatureMap read(String module, String rootPackage) throws IOException {
@@ -204,8 +204,7 @@ final class FeatureMap {
                 .collect(joining(" "));
     }
 
-    /** {@code domain/provider} belongs to {@code provider}: adapters of earlier releases are compiled against that package. */
     private static String featureOf(String path) {
-        return path.replaceFirst("^domain/(?=.*/)", "").replaceFirst("/.*|^[^/]*$", "");
+        return path.replaceFirst("/.*|^[^/]*$", "");
     }
 }

@@ -32,7 +32,7 @@ final class PublicApi {
 
     /** {@code PaymentProvider} and the types in its signatures. */
     private static final DescribedPredicate<JavaClass> FOR_ADAPTERS = resideInAnyPackage(
-                    "dev.paysaga.account.provider", "dev.paysaga.account.domain.provider")
+                    "dev.paysaga.account.provider", "dev.paysaga.account.provider.domain")
             .or(belongToAnyOf(Statement.class, Line.class, Details.class));
 
     private static final String[] LIBRARIES = {

@@ -1,7 +1,7 @@
 package dev.paysaga.system.rules;
 
-import dev.paysaga.stack.Main;
-import dev.paysaga.stack.processes.Ports;
+import dev.paysaga.cli.Main;
+import dev.paysaga.cli.processes.Ports;
 import dev.paysaga.system.Repository;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.prometheusmetrics.PrometheusNamingConvention;

@@ -1,6 +1,6 @@
 package dev.paysaga.account.cards.domain;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.EventIds;

@@ -1,7 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;

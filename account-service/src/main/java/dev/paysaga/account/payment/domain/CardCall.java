@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.Outcome;
+import dev.paysaga.account.provider.domain.Outcome;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.saga.EventIds;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.CardCall.State;

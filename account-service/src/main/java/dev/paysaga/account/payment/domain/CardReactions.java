@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.ProviderCall;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.policy.CardContext;

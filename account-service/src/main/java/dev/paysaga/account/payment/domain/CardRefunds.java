@@ -4,7 +4,7 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.COMPLETED;
 import static dev.paysaga.account.payment.domain.PaymentRefund.Status.FAILED;
 import static dev.paysaga.account.payment.domain.PaymentRefund.Status.PENDING;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundState;

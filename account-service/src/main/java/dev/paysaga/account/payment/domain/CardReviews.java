@@ -1,7 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.ReviewStatus;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.ReviewStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes when the provider's fraud review of a payment opens and closes. A review stops no call: the merchant decides. */

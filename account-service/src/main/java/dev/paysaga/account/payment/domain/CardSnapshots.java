@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.Card.Fact;
 import dev.paysaga.account.payment.domain.CardCall.Kind;

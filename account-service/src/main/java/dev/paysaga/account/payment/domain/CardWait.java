@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.ResolveWorkOrder;
 import java.util.List;

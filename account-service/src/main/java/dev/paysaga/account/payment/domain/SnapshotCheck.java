@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.RefundKind;
 import java.time.Duration;

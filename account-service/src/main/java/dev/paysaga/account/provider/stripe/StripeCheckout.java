@@ -9,7 +9,7 @@ import com.stripe.net.RequestOptions;
 import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
-import dev.paysaga.account.domain.provider.ProviderCall;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import static dev.paysaga.account.provider.stripe.StripeInquiry.present;
 
 import com.stripe.model.BalanceTransaction;
 import com.stripe.model.Dispute;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.provider.ProviderFailure;
 import java.math.BigDecimal;
 import java.math.MathContext;

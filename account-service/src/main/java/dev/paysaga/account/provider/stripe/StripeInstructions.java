@@ -1,7 +1,7 @@
 package dev.paysaga.account.provider.stripe;
 
 import com.stripe.model.PaymentIntent;
-import dev.paysaga.account.domain.provider.Snapshot.Instructions;
+import dev.paysaga.account.provider.domain.Snapshot.Instructions;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

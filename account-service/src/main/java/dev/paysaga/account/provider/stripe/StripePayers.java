@@ -2,7 +2,7 @@ package dev.paysaga.account.provider.stripe;
 
 import com.stripe.model.Charge;
 import com.stripe.model.checkout.Session;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.saga.StorableText;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.paysaga.account.settlement.domain;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.statements.Line;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.paysaga.account.settlement.proof;
 
 import static dev.paysaga.account.ledger.SqlConstants.text;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.settlement.domain.CashPosition.OpenItems;
 import dev.paysaga.account.settlement.domain.CashPosition.Since;
 import dev.paysaga.account.settlement.domain.ProofOfCash;

@@ -3,8 +3,8 @@ package dev.paysaga.account.cards.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.cards.CardProperties;
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardReactions;
 import dev.paysaga.account.payment.domain.CardSnapshots;

@@ -4,8 +4,8 @@ import static dev.paysaga.account.payment.domain.PaymentExamples.orEmpty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.RefundFailed;
 import dev.paysaga.events.RefundReported;

@@ -4,8 +4,8 @@ import static dev.paysaga.account.payment.domain.PaymentExamples.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.accounts.domain.WalletRules;
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Ledger;
 import dev.paysaga.account.payment.domain.policy.CardContext;

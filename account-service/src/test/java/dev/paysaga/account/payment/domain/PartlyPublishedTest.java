@@ -2,7 +2,7 @@ package dev.paysaga.account.payment.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.recovery.CommitOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalanceChanged;

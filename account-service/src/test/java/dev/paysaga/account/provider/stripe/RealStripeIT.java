@@ -2,7 +2,7 @@ package dev.paysaga.account.provider.stripe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.domain.provider.Snapshot.Status;
+import dev.paysaga.account.provider.domain.Snapshot.Status;
 import dev.paysaga.account.provider.ProviderFactory;
 import java.io.IOException;
 import java.net.URI;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.stripe.model.PaymentIntent;
 import com.stripe.net.ApiResource;
-import dev.paysaga.account.domain.provider.Snapshot.Instructions;
+import dev.paysaga.account.provider.domain.Snapshot.Instructions;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

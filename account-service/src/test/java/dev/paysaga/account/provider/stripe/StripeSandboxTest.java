@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.ProviderCall;
-import dev.paysaga.account.domain.provider.Snapshot;
-import dev.paysaga.account.domain.provider.Snapshot.RefundStatus;
-import dev.paysaga.account.domain.provider.Snapshot.Status;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
+import dev.paysaga.account.provider.domain.Snapshot.Status;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.InvalidCallback;
 import dev.paysaga.account.provider.PaymentProvider;

@@ -2,7 +2,7 @@ package dev.paysaga.account.settlement.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.AccountRole;
 import dev.paysaga.account.ledger.domain.Transfer;

@@ -1,7 +1,7 @@
 package dev.paysaga.account.payment.domain.policy;
 
-import dev.paysaga.account.domain.provider.Outcome;
-import dev.paysaga.account.domain.provider.Snapshot;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.util.Collection;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;

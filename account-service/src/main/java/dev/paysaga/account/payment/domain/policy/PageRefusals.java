@@ -1,6 +1,6 @@
 package dev.paysaga.account.payment.domain.policy;
 
-import dev.paysaga.account.domain.provider.Outcome;
+import dev.paysaga.account.provider.domain.Outcome;
 
 /** Tells a provider account that takes no payments from a single refused order. */
 public final class PageRefusals {

@@ -2,7 +2,7 @@ package dev.paysaga.account.payment.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.domain.provider.Outcome;
+import dev.paysaga.account.provider.domain.Outcome;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,0 +1,59 @@
+package dev.paysaga.chaos.bench;
+
+import dev.paysaga.chaos.bench.ProcessorTime.Used;
+import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.cli.processes.StackFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "curve", description = "Measures the latency from POST to PAID at several fixed rates.")
+final class BenchCurveCommand extends PaysagaCommand {
+
+    @Option(
+            names = "--rates",
+            split = ",",
+            defaultValue = "10,25,50,100,200,300",
+            description = "Orders per second of each step (${DEFAULT-VALUE}).")
+    private List<Integer> rates = List.of();
+
+    @Option(names = "--seconds", defaultValue = "20", description = "Duration of each step (${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Override
+    public Integer call() {
+        if (seconds < 1 || rates.stream().anyMatch(rate -> rate < 1)) {
+            throw new StackFailure("--rates and --seconds must be at least 1.");
+        }
+        PaymentSystem system = system();
+        Target target = BenchCommand.target(system);
+        boolean paid = true;
+        try (var arrivals = new Arrivals(target.bootstrapServers())) {
+            Shop shop = Shop.open(target);
+            Terminal.OUT.println("orders/s   p50 ms   p99 ms   CPU ms per order   memory MiB");
+            for (int rate : rates) {
+                var load = new Load(shop);
+                ProcessorTime before = ProcessorTime.now(system);
+                load.atRate(rate, Duration.ofSeconds(seconds));
+                Measurement measurement = Measurement.of(load, arrivals, Terminal.OUT::println);
+                Used used = ProcessorTime.now(system).since(before);
+                Histogram latency = measurement.postToPaid();
+                Terminal.OUT.println(String.format(
+                        Locale.ROOT,
+                        "%8d %8.0f %8.0f %18.1f %12d",
+                        rate,
+                        latency.getValueAtPercentile(50) / 1e3,
+                        latency.getValueAtPercentile(99) / 1e3,
+                        Used.millisOf(used.total(), measurement.orders()),
+                        target.residentMemory().byProcess().values().stream().reduce(0L, Long::sum) >> 20));
+                paid &= measurement.complete();
+            }
+        }
+        return paid ? 0 : 1;
+    }
+}

@@ -1,0 +1,191 @@
+package dev.paysaga.chaos.verdict;
+
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.chaos.clients.Promise;
+import dev.paysaga.chaos.clients.Promises;
+import dev.paysaga.chaos.faults.RequestGaps;
+import dev.paysaga.chaos.faults.StandbyFaults;
+import dev.paysaga.chaos.verdict.OpenWorkOrders.WorkOrder;
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.NoResponse;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.client.UnexpectedAnswer;
+import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.cli.processes.PaymentSystem;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a run's responses, events and work orders with the databases. Create it before the load. */
+public final class RunAudit {
+
+    /** The console opens a work order when it finds a difference again after 30 seconds. */
+    private static final Duration BETWEEN_RECONCILIATIONS = Duration.ofSeconds(10);
+
+    private static final int RECONCILIATIONS = 24;
+
+    private static final int GAP_REPORT_SECONDS = 60;
+
+    /**
+     * @param unexpected a finding for each open work order that the run does not explain, and for each that is missing
+     * @param tolerated the lost requests that asynchronous standbys may lose, and the differences that follow from them
+     */
+    public record Outcome(List<Difference> unexpected, List<Difference> tolerated) {}
+
+    private final PaymentSystem system;
+    private final String merchants;
+    private final @Nullable StandbyFaults standbys;
+    private final RequestGaps gaps;
+    private final Services services;
+    private final String token;
+    private final OpenWorkOrders before;
+    private Map<String, Promise.Terms> orders = Map.of();
+    private RecordedLosses losses = RecordedLosses.NONE;
+
+    /**
+     * @param merchants the common prefix of the merchants' names
+     * @param standbys null for a run without failovers
+     */
+    public RunAudit(PaymentSystem system, String merchants, @Nullable StandbyFaults standbys, RequestGaps gaps)
+            throws SQLException {
+        this.gaps = gaps;
+        this.system = system;
+        this.merchants = merchants;
+        this.standbys = standbys;
+        this.services = new Services(system);
+        this.token = services.token(null, List.of("ops"));
+        this.before = OpenWorkOrders.read(system.databases());
+    }
+
+    /** Waits until no service responds with 503 any more. */
+    public void awaitRecovery() {
+        Databases.ALL.forEach(service -> services.get(service, "/v1/work-orders?limit=1", token));
+    }
+
+    /** Waits until order-service has opened a work order about a gap in {@code order.requests}; false if it does not in time. */
+    public boolean awaitGapReport() throws SQLException {
+        for (int i = 0; i < GAP_REPORT_SECONDS && open().requestGaps() == 0; i++) {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        }
+        return open().requestGaps() > 0;
+    }
+
+    /**
+     * The responses and published decisions that do not hold, apart from the requests that may be lost.
+     *
+     * @param atRest whether no event is in flight
+     */
+    public List<Difference> broken(Promises promises, boolean atRest) throws SQLException {
+        var broken = new ArrayList<Difference>();
+        AllowedLoss allowed = AllowedLoss.NONE;
+        if (standbys != null) {
+            Published published = Published.read(system, merchants);
+            broken.addAll(DecisionAudit.differences(
+                    published, DecisionAudit.effects(system.databases(), merchants), promises.given()));
+            if (standbys.losesCommits()) {
+                allowed = new AllowedLoss(standbys.failovers(), published);
+            }
+        }
+        PromiseAudit audit = PromiseAudit.read(system.databases(), merchants);
+        broken.addAll(audit.differences(promises, atRest, allowed));
+        orders = audit.terms();
+        losses = audit.losses();
+        return broken;
+    }
+
+    /**
+     * Compares the open work orders with what the run explains. Call {@link #broken} first.
+     *
+     * @param books the differences that reconciliation has found
+     * @param counts receives the totals for the report
+     */
+    public Outcome workOrders(List<Difference> books, Map<String, Long> counts) throws SQLException {
+        var expectations = new Expectations(orders, failedOver(), losses, gaps.count(), gaps.withCommands());
+        OpenWorkOrders open = open();
+        for (int i = 0; i < RECONCILIATIONS && consoleLags(expectations, books, open); i++) {
+            services.post(Databases.CONSOLE, "/v1/reconciliations", "{}", token);
+            LockSupport.parkNanos(BETWEEN_RECONCILIATIONS.toNanos());
+            open = open();
+        }
+        List<Difference> tolerated = expectations.tolerated(books, open);
+        if (standbys != null && standbys.losesCommits()) {
+            count(counts, "unpublished requests lost in a failover", rules(losses.requests()));
+            count(counts, "differences with a work order", rules(tolerated));
+        }
+        count(counts, "open work orders", open.all().stream().map(WorkOrder::kind));
+        Stream<Difference> unexpected = expectations.unexpected(books, open).stream()
+                .map(workOrder -> new Difference(
+                        "unexpected-work-order",
+                        workOrder.aggregateId(),
+                        workOrder.kind() + " of " + workOrder.service() + ": " + workOrder.detail()));
+        return new Outcome(
+                Stream.concat(expectations.missing(open).stream(), unexpected).toList(),
+                Stream.concat(losses.requests().stream(), tolerated.stream()).toList());
+    }
+
+    /** Whether its next reconciliations may still open a work order that is due, or close one whose difference is gone. */
+    private boolean consoleLags(Expectations expectations, List<Difference> books, OpenWorkOrders open) {
+        return books.stream().anyMatch(difference -> losses.explain(difference) && !open.report(difference))
+                || expectations.unexpected(books, open).stream()
+                        .anyMatch(workOrder -> workOrder.kind().equals("RECONCILIATION_DIFFERENCE"));
+    }
+
+    /**
+     * Sends the lost deposits and receipts again, as their work orders ask. Otherwise the next run would find differences without a loss.
+     *
+     * @return a description of each request that failed
+     */
+    public List<String> sendLostRequestsAgain() {
+        var failures = new ArrayList<String>();
+        try {
+            for (Promise.Deposit deposit : losses.deposits()) {
+                Answer answer = services.post(
+                        "account",
+                        "/v1/accounts/" + deposit.account() + "/deposits",
+                        Services.json(Map.of("depositNo", deposit.depositNo(), "amount", deposit.amount())),
+                        services.merchant(deposit.merchant()).token());
+                // A wallet that was lost with its deposit has paid for no order.
+                if (!answer.ok() && answer.status() != 404) {
+                    failures.add(deposit + " got " + answer);
+                }
+            }
+            losses.receipts()
+                    .forEach(receipt -> services.merchant(receipt.merchant())
+                            .receive(receipt.sku(), receipt.receiptNo(), receipt.quantity()));
+        } catch (NoResponse | UnexpectedAnswer failed) {
+            failures.add(String.valueOf(failed.getMessage()));
+        }
+        return failures;
+    }
+
+    private OpenWorkOrders open() throws SQLException {
+        return OpenWorkOrders.read(system.databases()).of(merchants, before);
+    }
+
+    private Set<String> failedOver() {
+        return standbys == null
+                ? Set.of()
+                : standbys.failovers().stream()
+                        .map(StandbyFaults.Failover::service)
+                        .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> rules(List<Difference> differences) {
+        return differences.stream().map(Difference::rule);
+    }
+
+    private static void count(Map<String, Long> counts, String heading, Stream<String> names) {
+        counts.put(heading, 0L);
+        names.forEach(name -> {
+            counts.merge(heading, 1L, Long::sum);
+            counts.merge("  " + name, 1L, Long::sum);
+        });
+    }
+}

@@ -1,5 +1,0 @@
-/** Holds orders at each step of the saga, and kills the service there. */
-@NullMarked
-package dev.paysaga.stack.chaos.steps;
-
-import org.jspecify.annotations.NullMarked;

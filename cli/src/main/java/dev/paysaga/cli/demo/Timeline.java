@@ -1,0 +1,182 @@
+package dev.paysaga.cli.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paysaga.events.Amounts;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.cli.events.JsonEvents;
+import dev.paysaga.cli.events.Tail;
+import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.wire.ConfluentWire;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.apache.avro.specific.SpecificRecord;
+
+/** Consumes all topics, and prints the events of selected orders as soon as they are in Kafka. */
+final class Timeline implements AutoCloseable {
+
+    private static final int WIDTH = 120;
+
+    /** Fields that are not printed, because they repeat or explain nothing. */
+    private static final Set<String> NOT_SHOWN = Set.of(
+            "orderId",
+            "merchantId",
+            "currency",
+            "notifyUrl",
+            "outTradeNo",
+            "reference",
+            "providerAccountId",
+            "providerRef",
+            "payerBalance",
+            // The rest of PaymentBalanceChanged and RefundRequested: bookkeeping in minor units.
+            "taken",
+            "refunded",
+            "paidElsewhere",
+            "promised",
+            "unintended",
+            "pendingRefunds",
+            "refunds",
+            "mostReturned");
+
+    private final PrintStream out;
+    private final Tail tail;
+    private final Thread thread;
+    private final List<Tail.Seen> seen = new CopyOnWriteArrayList<>();
+    private final Set<String> known = new HashSet<>();
+    private final Set<Tail.Seen> repeated = new HashSet<>();
+    private final Set<String> followed = new HashSet<>();
+    private boolean printing;
+    private volatile boolean closed;
+    private volatile Instant begin = Instant.now();
+
+    Timeline(PaymentSystem system, PrintStream out) {
+        this.out = out;
+        this.tail = new Tail(
+                ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), PaymentSaga.topics(), false);
+        this.thread = Thread.ofPlatform().name("timeline").daemon().start(this::consume);
+    }
+
+    private void consume() {
+        tail.follow(this::add, () -> !closed);
+        tail.close();
+    }
+
+    private synchronized void add(Tail.Seen record) {
+        boolean again = record.id() != null && !known.add(record.id());
+        if (again) {
+            repeated.add(record);
+        }
+        seen.add(record);
+        if (record.key() != null && followed.contains(record.key())) {
+            print(record);
+        }
+    }
+
+    /** Starts a new scenario: resets the time, and stops printing earlier orders. */
+    synchronized void begin(boolean printing) {
+        this.printing = printing;
+        begin = Instant.now();
+        followed.clear();
+    }
+
+    /** Prints all events of this order, the earlier and the later ones. */
+    synchronized void follow(String orderId) {
+        if (printing && followed.add(orderId)) {
+            seen.stream().filter(record -> orderId.equals(record.key())).forEach(this::print);
+        }
+    }
+
+    /** Waits until an event of an order has arrived. */
+    boolean awaitEvent(String orderId, String type, Duration atMost) {
+        return Await.holds(atMost, () -> count(orderId, record -> record.type().equals(type)) > 0);
+    }
+
+    /** The number of events of an order that have arrived. */
+    long count(String orderId, Predicate<Tail.Seen> which) {
+        return seen.stream()
+                .filter(record -> orderId.equals(record.key()))
+                .filter(which)
+                .count();
+    }
+
+    /** The number of events of these orders that have arrived. */
+    long countAll(Set<String> orderIds, Predicate<Tail.Seen> which) {
+        return seen.stream()
+                .filter(record -> record.key() != null && orderIds.contains(record.key()))
+                .filter(which)
+                .count();
+    }
+
+    private void print(Tail.Seen record) {
+        String head = "    %+7d ms  %-23s %-21s "
+                .formatted(Duration.between(begin, record.time()).toMillis(), record.topic(), record.type());
+        String text = (record.event() == null ? "undecodable: " + record.problem() : fields(record.event()))
+                + (repeated.contains(record) ? " (repeated, changes nothing)" : "");
+        out.println(wrap(head, text));
+    }
+
+    /** Breaks the text at spaces, or within a word that is too long, and indents further lines as far as the head reaches. */
+    static String wrap(String head, String text) {
+        String lines = text.strip()
+                .replaceAll("(.{1,%1$d})(?: +|$)|(.{%1$d})".formatted(WIDTH - head.length()), "$1$2\n")
+                .stripTrailing();
+        return (head + lines.replace("\n", "\n" + " ".repeat(head.length()))).stripTrailing();
+    }
+
+    /** The fields of an event in one line: {@code amount 12.50 EUR, 2 × tea, reason OUT_OF_STOCK}. */
+    static String fields(SpecificRecord event) {
+        ObjectNode json = JsonEvents.write(event);
+        var text = new StringJoiner(", ");
+        json.properties().forEach(field -> {
+            JsonNode value = field.getValue();
+            if (NOT_SHOWN.contains(field.getKey()) || isEmpty(value) || "~auto".equals(value.textValue())) {
+                return;
+            }
+            if (field.getKey().endsWith("mount")) {
+                if (!json.has("currency")) {
+                    // Minor units alone would be misread.
+                    return;
+                }
+                text.add(field.getKey() + " "
+                        + Amounts.format(value.asLong(), json.get("currency").asText()));
+            } else if (value.has("method")) {
+                text.add("by " + value.get("method").asText());
+            } else if (value.isArray()) {
+                text.add(lines(value));
+            } else if (value.isValueNode()) {
+                text.add(field.getKey() + " " + value.asText());
+            }
+        });
+        return text.toString();
+    }
+
+    private static boolean isEmpty(JsonNode value) {
+        return value.isNull() || "".equals(value.textValue()) || (value.isContainerNode() && value.isEmpty());
+    }
+
+    private static String lines(JsonNode lines) {
+        var parts = new ArrayList<String>();
+        lines.forEach(line -> parts.add(
+                line.path("quantity").asText() + " × " + line.path("sku").asText()));
+        return String.join(" + ", parts);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        try {
+            thread.join(Duration.ofSeconds(5));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.paysaga.cli.events;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Reads a file of events: JSON objects, one a line or indented, or a list of them; in UTF-8 or UTF-16, with or without a byte-order mark.
+ */
+final class EventFile {
+
+    /** All events are in memory before the first is published. */
+    private static final int LARGEST = 16 << 20;
+
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private EventFile() {}
+
+    /**
+     * Reads all objects, in the order of the file.
+     *
+     * @throws WrongEvent if one cannot be read; the message names its line and the reason
+     */
+    public static <T> List<T> read(Path file, Function<ObjectNode, T> reader) throws IOException {
+        try (InputStream input = Files.newInputStream(file)) {
+            return read(input, reader);
+        }
+    }
+
+    /** The same for a stream, which is read to its end first. */
+    static <T> List<T> read(InputStream input, Function<ObjectNode, T> reader) throws IOException {
+        byte[] bytes = input.readNBytes(LARGEST + 1);
+        if (bytes.length > LARGEST) {
+            throw new WrongEvent("at most " + (LARGEST >> 20) + " MiB are published at once: split the input");
+        }
+        return parse(decode(bytes), reader);
+    }
+
+    private static <T> List<T> parse(String text, Function<ObjectNode, T> reader) throws IOException {
+        var events = new ArrayList<T>();
+        try (JsonParser parser = JsonEvents.JSON.createParser(text)) {
+            boolean inList = false;
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_ARRAY && !inList) {
+                    inList = true;
+                } else if (token == JsonToken.END_ARRAY) {
+                    inList = false;
+                } else {
+                    JsonLocation start = parser.currentTokenLocation();
+                    events.add(event(parser.readValueAsTree(), start, reader));
+                }
+            }
+        } catch (JsonProcessingException e) {
+            throw new WrongEvent(place(e.getLocation()) + "this is not JSON: " + cause(e));
+        }
+        return events;
+    }
+
+    private static <T> T event(JsonNode value, JsonLocation start, Function<ObjectNode, T> reader) {
+        if (!(value instanceof ObjectNode object)) {
+            throw new WrongEvent(
+                    place(start) + "an event is a JSON object, such as {\"field\": \"value\"}, and this is "
+                            + JsonEvents.shortened(value));
+        }
+        try {
+            return reader.apply(object);
+        } catch (WrongEvent wrong) {
+            throw new WrongEvent(place(start) + wrong.getMessage());
+        }
+    }
+
+    private static String place(JsonLocation location) {
+        return "line " + location.getLineNr() + ": ";
+    }
+
+    private static String cause(JsonProcessingException e) {
+        String message = e.getOriginalMessage();
+        if (message.contains("(','")) {
+            return "a comma between objects is only right inside a list, [ ... ]";
+        }
+        if (message.matches("Unexpected character \\('\\d'.*to start field name")) {
+            return "a number has a comma. " + JsonEvents.MINOR_UNITS;
+        }
+        if (message.contains("code 8220") || message.contains("code 8221") || message.contains("code 8222")) {
+            return "it has typographic quotation marks; write \" instead";
+        }
+        if (e instanceof JsonParseException && message.startsWith("Unrecognized token")) {
+            return "expected an object in braces. A table (CSV) has to be exported as JSON first";
+        }
+        if (message.matches("Unexpected character \\('[]}]'.*(a valid value|to start field name).*")) {
+            return "a value is missing, or there is a comma after the last one";
+        }
+        if (message.contains("(non-standard) comment")) {
+            return "remove the comment";
+        }
+        // Jackson's advice to enable a feature is for programmers.
+        return message.replaceFirst(": enable `.*", "");
+    }
+
+    /** Finds the encoding by the byte-order mark; without one, by the zero bytes of UTF-16 in the first characters of JSON. */
+    static String decode(byte[] bytes) {
+        Charset charset = StandardCharsets.UTF_8;
+        if (bytes.length >= 2) {
+            int first = bytes[0] & 0xFF;
+            int second = bytes[1] & 0xFF;
+            if (first == 0xFE && second == 0xFF || first == 0 && second != 0) {
+                charset = StandardCharsets.UTF_16BE;
+            } else if (first == 0xFF && second == 0xFE || first != 0 && second == 0) {
+                charset = StandardCharsets.UTF_16LE;
+            }
+        }
+        try {
+            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw new WrongEvent(
+                    "the file is not " + charset
+                            + ". An editor can save it again with the encoding UTF-8; a spreadsheet calls that \"CSV UTF-8\" or \"Unicode\"");
+        }
+    }
+}

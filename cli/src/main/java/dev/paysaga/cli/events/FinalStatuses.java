@@ -1,0 +1,136 @@
+package dev.paysaga.cli.events;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paysaga.events.CancelOrder;
+import dev.paysaga.events.CaptureOrder;
+import dev.paysaga.events.RefundOrder;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Await;
+import java.net.URLEncoder;
+import java.text.Normalizer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.specific.SpecificRecord;
+
+/** Follows accepted orders through the merchant API until they are paid or canceled, or wait for a payer or a capture. */
+final class FinalStatuses {
+
+    /** Services that have just restarted can be slow. Longer than the default deadline of an unconfirmed order. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private static final Status REJECTED_BEFORE = new Status(
+            "", "has the id of an earlier record, and was never accepted. To try it again, remove its id.", true);
+
+    private final Services services;
+    private final Map<String, String> tokens = new HashMap<>();
+    private boolean stalled;
+
+    public FinalStatuses(Services services) {
+        this.services = services;
+    }
+
+    /**
+     * An order's status when the wait ended.
+     *
+     * @param name empty if the request was never accepted
+     * @param remark why it failed, or what it waits for; otherwise empty
+     */
+    record Status(String name, String remark, boolean failed) {}
+
+    /**
+     * After one order has timed out, the others are read without waiting: they depend on the same services.
+     *
+     * @param cancellationIntended whether the same file cancels orders
+     */
+    Status await(SpecificRecord request, boolean cancellationIntended) {
+        ObjectNode fields = JsonEvents.write(request);
+        if (!read(fields).has("orderId")) {
+            return REJECTED_BEFORE;
+        }
+        stalled = stalled || !Await.holds(TIMEOUT, () -> isAtRest(read(fields)));
+        JsonNode order = read(fields);
+        String name = order.path("status").asText();
+        boolean canceled = order.hasNonNull("reason");
+        Status plain = new Status(
+                name, isAtRest(order) ? "" : "is " + name + ": not finished yet. Are all services running?", false);
+        return switch (request) {
+            case CancelOrder cancel -> canceled ? plain : REJECTED_BEFORE;
+            case CaptureOrder capture -> ofPart(order.path("captures"), "captureNo", capture.getCaptureNo(), plain);
+            case RefundOrder refund ->
+                ofPart(
+                        get(fields, "/v1/orders/" + order.path("orderId").asText() + "/refunds")
+                                .path("refunds"),
+                        "refundNo",
+                        refund.getRefundNo(),
+                        plain);
+            default -> {
+                String reason = order.path("reason").asText();
+                if (canceled && !(cancellationIntended && reason.equals("CANCELED_BY_MERCHANT"))) {
+                    yield new Status(
+                            name,
+                            "is " + name + ": " + reason + ". "
+                                    + order.path("detail").asText(),
+                            true);
+                }
+                yield order.hasNonNull("nextAction")
+                        ? new Status(
+                                name,
+                                "is " + name + ": pay it at "
+                                        + order.at("/nextAction/url").asText(),
+                                false)
+                        : plain;
+            }
+        };
+    }
+
+    /** @param parts the order's captures or refunds */
+    private static Status ofPart(JsonNode parts, String member, String number, Status ofOrder) {
+        for (JsonNode part : parts) {
+            if (visible(part.path(member).asText()).equals(visible(number))) {
+                return part.hasNonNull("failure")
+                        ? new Status(
+                                ofOrder.name(),
+                                "is " + part.path("status").asText() + ": "
+                                        + part.path("failure").asText(),
+                                true)
+                        : ofOrder;
+            }
+        }
+        return REJECTED_BEFORE;
+    }
+
+    /** order-service stores a number in a normal form. */
+    private static String visible(String number) {
+        return Normalizer.normalize(number, Normalizer.Form.NFKC)
+                .replaceAll("\\p{C}", "")
+                .strip();
+    }
+
+    private static boolean isAtRest(JsonNode order) {
+        String status = order.path("status").asText();
+        return Merchant.TERMINAL.contains(status) || status.equals("AUTHORIZED") || order.hasNonNull("nextAction");
+    }
+
+    private JsonNode read(ObjectNode request) {
+        return request.hasNonNull("outTradeNo")
+                ? get(
+                                request,
+                                "/v1/orders?outTradeNo="
+                                        + URLEncoder.encode(
+                                                request.path("outTradeNo").asText(), UTF_8))
+                        .at("/orders/0")
+                : get(request, "/v1/orders/" + request.path("orderId").asText());
+    }
+
+    private JsonNode get(ObjectNode request, String path) {
+        String token = tokens.computeIfAbsent(
+                request.path("merchantId").asText(), merchant -> services.token(merchant, List.of("orders:read")));
+        return services.get("order", path, token).body();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.paysaga.cli.events;
+
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.wire.CloudEventHeaders;
+import dev.paysaga.wire.ConfluentWire;
+import dev.paysaga.wire.EventRoute;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record to publish.
+ *
+ * @param event null unless it is one of Paysaga's events
+ * @param value encodes it, which may need the registry
+ */
+record Outgoing(
+        @Nullable String key,
+        Map<String, String> headers,
+        @Nullable SpecificRecord event,
+        Function<ConfluentWire, byte[]> value) {
+
+    /** Not below /paysaga/: reconciliation expects the events of those sources in the outbox of a service. */
+    static final String COMMAND_LINE = "/command-line";
+
+    static Outgoing of(SpecificRecord event) {
+        EventRoute route = new PaymentSaga().route(event);
+        Map<String, String> headers = newHeaders(event.getSchema().getFullName());
+        headers.putAll(route.headers());
+        return new Outgoing(route.aggregateId(), headers, event, wire -> wire.encode(route.topic(), event));
+    }
+
+    /** @param type empty if it has none */
+    static Outgoing of(String type, byte[] value) {
+        return new Outgoing(null, newHeaders(type), null, wire -> value);
+    }
+
+    Outgoing with(@Nullable String otherKey, Map<String, String> otherHeaders) {
+        return new Outgoing(otherKey, otherHeaders, event, value);
+    }
+
+    /** Empty if it has none, like {@link #source} and {@link #type}. */
+    String id() {
+        return headers.getOrDefault(CloudEventHeaders.ID, "");
+    }
+
+    String source() {
+        return headers.getOrDefault(CloudEventHeaders.SOURCE, "");
+    }
+
+    String type() {
+        return event != null ? event.getSchema().getName() : headers.getOrDefault(CloudEventHeaders.TYPE, "");
+    }
+
+    private static Map<String, String> newHeaders(String type) {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        var headers = new LinkedHashMap<String, String>();
+        headers.put(CloudEventHeaders.ID, timeOrdered(now.toEpochMilli()).toString());
+        if (!type.isEmpty()) {
+            headers.put(CloudEventHeaders.TYPE, type);
+        }
+        headers.put(CloudEventHeaders.SOURCE, COMMAND_LINE);
+        headers.put(CloudEventHeaders.TIME, now.toString());
+        headers.put(CloudEventHeaders.SPEC_VERSION, CloudEventHeaders.SPEC_VERSION_1_0);
+        return headers;
+    }
+
+    /** A UUIDv7 (RFC 9562, section 5.7), which keeps the index of the inbox ordered by time. */
+    private static UUID timeOrdered(long now) {
+        var random = ThreadLocalRandom.current();
+        return new UUID((now << 16) | 0x7000L | (random.nextLong() & 0x0FFFL), (1L << 63) | (random.nextLong() >>> 2));
+    }
+}

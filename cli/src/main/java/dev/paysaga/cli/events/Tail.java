@@ -1,0 +1,219 @@
+package dev.paysaga.cli.events;
+
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.Topics;
+import dev.paysaga.wire.CloudEventHeaders;
+import dev.paysaga.wire.ConfluentWire;
+import dev.paysaga.wire.RegistryUnavailable;
+import dev.paysaga.wire.UndecodableEvent;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.avro.specific.SpecificRecord;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and decodes new records of topics. Uses no consumer group, so it has no effect on the services. */
+public final class Tail implements AutoCloseable {
+
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration LONG_POLL = Duration.ofSeconds(5);
+
+    private final JsonEvents json = new JsonEvents(new PaymentSaga());
+    private final ConfluentWire wire;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+
+    /**
+     * Starts at the end of the topics.
+     *
+     * @param fromBeginning starts at their beginning instead
+     * @throws IllegalArgumentException if a topic does not exist
+     */
+    public Tail(ConfluentWire wire, String bootstrapServers, Collection<String> topics, boolean fromBeginning) {
+        this.wire = wire;
+        this.consumer = new KafkaConsumer<>(
+                Map.of(
+                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                        bootstrapServers,
+                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+                        false,
+                        // After Kafka has deleted records, continue with the remaining ones.
+                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                        "earliest",
+                        ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
+                        false,
+                        ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+                        IsolationLevel.READ_COMMITTED.toString(),
+                        ConsumerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG,
+                        200,
+                        ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                        10_000),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+        Collection<String> present = consumer.listTopics().keySet();
+        for (String topic : topics) {
+            if (!present.contains(topic)) {
+                consumer.close();
+                throw new IllegalArgumentException("There is no topic " + topic + "; there are "
+                        + present.stream()
+                                .filter(name -> !name.startsWith("_"))
+                                .sorted()
+                                .toList() + ".");
+            }
+        }
+        List<TopicPartition> partitions = topics.stream()
+                .flatMap(topic -> consumer.partitionsFor(topic).stream())
+                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+                .toList();
+        consumer.assign(partitions);
+        if (fromBeginning) {
+            consumer.seekToBeginning(partitions);
+        } else {
+            consumer.seekToEnd(partitions);
+        }
+        // Positions are determined lazily; this call ensures that no later record is missed.
+        partitions.forEach(consumer::position);
+    }
+
+    /**
+     * A record of a topic.
+     *
+     * @param id the id of the event; null if it has none
+     * @param type the simple name of the event; {@code ?} if unknown
+     * @param declaredType the value of {@code ce_type}; null if it has none
+     * @param source the value of {@code ce_source}; empty if it has none
+     * @param time the time of the event; without one, that of the record
+     * @param event null unless it is one of Paysaga's events
+     * @param problem why it is none; otherwise null
+     */
+    public record Seen(
+            String topic,
+            int partition,
+            long offset,
+            @Nullable String key,
+            @Nullable String id,
+            String type,
+            @Nullable String declaredType,
+            String source,
+            Instant time,
+            @Nullable SpecificRecord event,
+            @Nullable String problem,
+            ConsumerRecord<byte[], byte[]> record) {
+
+        /** Whether it is in a service's topic, and that service did not send it. */
+        public boolean isFromOtherSender() {
+            return !new PaymentSaga().senderOf(topic).orElse(source).equals(source);
+        }
+    }
+
+    /**
+     * Passes each record to the reader, until {@code goOn} is false. Waits while the broker is not available.
+     *
+     * @throws RegistryUnavailable if a record cannot be decoded now; the next call continues with it
+     */
+    public void follow(Consumer<Seen> reader, BooleanSupplier goOn) {
+        while (goOn.getAsBoolean()) {
+            decode(consumer.poll(POLL)).forEach(reader);
+        }
+    }
+
+    /** Like {@link #follow}, but returns after the first records, and uses less CPU time until then. */
+    public void awaitNext(Consumer<Seen> reader) {
+        List<Seen> next;
+        do {
+            next = decode(consumer.poll(LONG_POLL));
+        } while (next.isEmpty());
+        next.forEach(reader);
+    }
+
+    private List<Seen> decode(ConsumerRecords<byte[], byte[]> records) {
+        var decoded = new ArrayList<Seen>();
+        try {
+            records.forEach(record -> decoded.add(seen(record)));
+        } catch (RegistryUnavailable e) {
+            records.partitions()
+                    .forEach(partition -> consumer.seek(
+                            partition, records.records(partition).getFirst().offset()));
+            throw e;
+        }
+        return decoded;
+    }
+
+    /** Passes each record to the reader, at least up to the current end of the topics. */
+    public void readToEnd(Consumer<Seen> reader) {
+        follow(reader, beforePresentEnd());
+    }
+
+    /** A condition that holds until all records that the topics have now are read. */
+    BooleanSupplier beforePresentEnd() {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+        return () -> ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue());
+    }
+
+    private Seen seen(ConsumerRecord<byte[], byte[]> record) {
+        SpecificRecord event = null;
+        String problem = null;
+        try {
+            event = decode(record.topic(), record.value());
+        } catch (UndecodableEvent | WrongEvent e) {
+            problem = e.getMessage();
+        }
+        String type = header(record, CloudEventHeaders.TYPE);
+        if (event != null) {
+            type = event.getSchema().getName();
+        }
+        String source = header(record, CloudEventHeaders.SOURCE);
+        return new Seen(
+                record.topic(),
+                record.partition(),
+                record.offset(),
+                record.key() == null ? null : new String(record.key(), StandardCharsets.UTF_8),
+                header(record, CloudEventHeaders.ID),
+                type == null ? "?" : type,
+                header(record, CloudEventHeaders.TYPE),
+                source == null ? "" : source,
+                time(record),
+                event,
+                problem,
+                record);
+    }
+
+    private SpecificRecord decode(String topic, byte @Nullable [] value) {
+        if (topic.equals(Topics.ORDER_REQUESTS) && value != null && value.length > 0 && value[0] != 0) {
+            return json.read(topic, EventFile.decode(value));
+        }
+        return wire.decode(value);
+    }
+
+    private static Instant time(ConsumerRecord<byte[], byte[]> record) {
+        String time = header(record, CloudEventHeaders.TIME);
+        try {
+            return time == null ? Instant.ofEpochMilli(record.timestamp()) : Instant.parse(time);
+        } catch (java.time.format.DateTimeParseException e) {
+            return Instant.ofEpochMilli(record.timestamp());
+        }
+    }
+
+    private static @Nullable String header(ConsumerRecord<byte[], byte[]> record, String name) {
+        Header header = record.headers().lastHeader(name);
+        return header == null || header.value() == null ? null : new String(header.value(), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        consumer.close();
+    }
+}

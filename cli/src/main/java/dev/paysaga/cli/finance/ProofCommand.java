@@ -1,0 +1,48 @@
+package dev.paysaga.cli.finance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.processes.Layout;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "proof",
+        description =
+                "Prints the proof of cash. Exit 0 only if nothing is unproven, unexplained, suspended or overdue.")
+public final class ProofCommand extends LedgerCommand {
+
+    @Option(
+            names = "--date",
+            paramLabel = "YYYY-MM-DD",
+            description = "As of the end of this day, by booking date. Default: now.")
+    private @Nullable LocalDate date;
+
+    @Option(
+            names = "--strict",
+            description =
+                    "Also fail if a line is unmatched; with --date, only if it still needs a decision, or the date is not final.")
+    private boolean strict;
+
+    @Option(names = "--json", description = "Print JSON, with amounts in minor units.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        JsonNode proof = ledger().proofOfCash(date);
+        if (json) {
+            out.println(proof.toPrettyString());
+        } else {
+            ProofText.print(proof, out);
+        }
+        // Release 0.3.0 reports neither, and so fails.
+        boolean closed = ProofText.undecided(proof) == 0
+                && (date == null || proof.path("dateFinal").asBoolean());
+        if (strict && !json && ProofText.undecided(proof) > 0) {
+            out.println("--strict fails until the unmatched lines are matched or decided. See: "
+                    + Layout.command("open-items list"));
+        }
+        return ProofText.isCleared(proof) && (closed || !strict) ? 0 : 1;
+    }
+}

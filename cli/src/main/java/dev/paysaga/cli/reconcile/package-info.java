@@ -1,0 +1,10 @@
+/**
+ * The commands {@code reconcile} and {@code restore-check}, for the local stack or a deployed system.
+ * Start at {@link dev.paysaga.cli.reconcile.Reconciliation}.
+ *
+ * <p>Uses: client, command, processes
+ */
+@NullMarked
+package dev.paysaga.cli.reconcile;
+
+import org.jspecify.annotations.NullMarked;

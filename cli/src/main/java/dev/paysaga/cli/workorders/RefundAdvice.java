@@ -1,0 +1,43 @@
+package dev.paysaga.cli.workorders;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.events.Amounts;
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.events.internal.ManualPayment;
+import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.cli.processes.Layout;
+import java.io.PrintStream;
+
+/** Tells an operator what to do after a decision about money that is owed. */
+final class RefundAdvice {
+
+    private RefundAdvice() {}
+
+    /** Prints nothing for other work orders, and for one that is still open. */
+    static void print(JsonNode after, PrintStream out) {
+        if (!after.hasNonNull("action")) {
+            return;
+        }
+        if (after.path("action").asText().equals("PAY_OUT")
+                && WorkOrderKind.of(after.path("kind").asText()) instanceof WorkOrderKind kind
+                && ManualPayment.settles(kind)) {
+            out.println(Terminal.plain(
+                    ManualPayment.advice(kind, after.path("actor").asText(), amount(after))));
+        }
+        String list = Layout.command("work-orders list");
+        if (WorkOrderText.is(WorkOrderKind.REFUND_UNCLEAR, after)) {
+            out.println(
+                    "A waiting refund is now sent if it is due. If another refund is unclear, or the payer lacks money or has too much,"
+                            + " a new work order shows that: " + list);
+        } else if (WorkOrderText.is(WorkOrderKind.REFUND_OWED, after) && after.hasNonNull("refundNo")) {
+            out.println("If other refunds are still owed, a new work order shows them: " + list);
+        }
+    }
+
+    /** After a decision about one refund, the subject has that refund's amount. */
+    private static String amount(JsonNode workOrder) {
+        JsonNode owner = workOrder.path("subject").hasNonNull("amount") ? workOrder.path("subject") : workOrder;
+        return Amounts.format(
+                owner.path("amount").asLong(), owner.path("currency").asText());
+    }
+}

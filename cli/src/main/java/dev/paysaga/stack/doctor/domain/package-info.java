@@ -1,5 +1,0 @@
-/** Decides which observations are warnings or failures, and what to do about them. */
-@NullMarked
-package dev.paysaga.stack.doctor.domain;
-
-import org.jspecify.annotations.NullMarked;

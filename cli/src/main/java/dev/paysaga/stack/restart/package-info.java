@@ -1,9 +1,0 @@
-/**
- * Restarts a replica gracefully, and measures the handover of its relay.
- *
- * <p>Uses: processes
- */
-@NullMarked
-package dev.paysaga.stack.restart;
-
-import org.jspecify.annotations.NullMarked;
