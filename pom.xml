@@ -21,6 +21,7 @@
         <module>saga-starter/tracing</module>
         <module>saga-starter</module>
         <module>saga-starter/testkit</module>
+        <module>system-tests/test-tools</module>
         <module>account-service/statements</module>
         <module>stripe-sandbox</module>
         <module>ops-console/reconciliation</module>
@@ -193,6 +194,11 @@
             <dependency>
                 <groupId>dev.paysaga</groupId>
                 <artifactId>saga-testkit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.paysaga</groupId>
+                <artifactId>test-tools</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -118,7 +118,7 @@
             <dependencies>
                 <dependency>
                     <groupId>dev.paysaga</groupId>
-                    <artifactId>saga-testkit</artifactId>
+                    <artifactId>test-tools</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

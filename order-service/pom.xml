@@ -81,7 +81,7 @@
             <dependencies>
                 <dependency>
                     <groupId>dev.paysaga</groupId>
-                    <artifactId>saga-testkit</artifactId>
+                    <artifactId>test-tools</artifactId>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

@@ -71,7 +71,7 @@
         </dependency>
         <dependency>
             <groupId>dev.paysaga</groupId>
-            <artifactId>saga-testkit</artifactId>
+            <artifactId>test-tools</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -42,16 +42,5 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc-test</artifactId>
         </dependency>
-        <dependency>
-            <!-- Optional, as the next one: for the package "browser". -->
-            <groupId>org.seleniumhq.selenium</groupId>
-            <artifactId>selenium-chrome-driver</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.seleniumhq.selenium</groupId>
-            <artifactId>selenium-support</artifactId>
-            <optional>true</optional>
-        </dependency>
     </dependencies>
 </project>

@@ -1,7 +1,5 @@
 package dev.paysaga.chaos;
 
-import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.chaos.clients.CardClients;
 import dev.paysaga.chaos.clients.ClientLoad;
 import dev.paysaga.chaos.clients.ClientOutcomes;
@@ -42,6 +40,8 @@ import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.cli.reconcile.Reconciliation;
 import dev.paysaga.cli.restart.GracefulRestart;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.reconciliation.Report;
 import java.io.PrintStream;
 import java.sql.SQLException;
 import java.time.Duration;

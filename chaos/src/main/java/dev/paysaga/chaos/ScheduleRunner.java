@@ -1,11 +1,11 @@
 package dev.paysaga.chaos;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Concurrently;
 import dev.paysaga.chaos.faults.Fault;
 import dev.paysaga.chaos.faults.RunLog;
 import dev.paysaga.chaos.faults.ScheduledFault;
 import dev.paysaga.chaos.verdict.Evidence;
+import dev.paysaga.reconciliation.Difference;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;

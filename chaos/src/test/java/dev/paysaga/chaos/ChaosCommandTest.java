@@ -3,10 +3,10 @@ package dev.paysaga.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.chaos.verdict.ChaosResult;
 import dev.paysaga.chaos.verdict.Evidence;
 import dev.paysaga.chaos.verdict.StepTable;
+import dev.paysaga.reconciliation.Report;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

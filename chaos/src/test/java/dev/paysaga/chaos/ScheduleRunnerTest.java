@@ -3,11 +3,11 @@ package dev.paysaga.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.faults.Fault;
 import dev.paysaga.chaos.faults.RunLog;
 import dev.paysaga.chaos.faults.ScheduledFault;
 import dev.paysaga.chaos.verdict.Evidence;
+import dev.paysaga.reconciliation.Difference;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.console.fixture.AccessibilityCheck;
 import dev.paysaga.console.fixture.PagesInBrowser;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -16,7 +16,7 @@ import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.Keys;
 
 /** Each page while account-service is down: no finding about accessibility, and no breach of the content security policy. */
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class AccessibilityIT extends PagesInBrowser {
 
     @ParameterizedTest

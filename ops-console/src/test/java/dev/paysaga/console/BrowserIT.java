@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.console.fixture.PagesInBrowser;
 import dev.paysaga.console.fixture.StubApiKeys;
-import dev.paysaga.testkit.browser.Browser;
-import dev.paysaga.testkit.browser.Browser.Theme;
+import dev.paysaga.testtools.browser.Browser;
+import dev.paysaga.testtools.browser.Browser.Theme;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,7 +19,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 
 /** What people do with the pages in a browser, with the keyboard alone. */
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class BrowserIT extends PagesInBrowser {
 
     @Test

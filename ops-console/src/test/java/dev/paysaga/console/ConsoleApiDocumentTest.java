@@ -1,6 +1,6 @@
 package dev.paysaga.console;
 
-import dev.paysaga.testkit.api.ApiContract;
+import dev.paysaga.testtools.api.ApiContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

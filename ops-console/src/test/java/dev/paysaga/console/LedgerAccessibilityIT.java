@@ -10,7 +10,7 @@ import dev.paysaga.console.fixture.StubOrders;
 import dev.paysaga.console.fixture.StubRefunds;
 import dev.paysaga.console.fixture.StubWebhooks;
 import dev.paysaga.testkit.TestTokens;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages about accounts and webhooks, as {@link AccessibilityIT} checks the others. */
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class LedgerAccessibilityIT extends LedgerServer {
 
     private static Browser browser;

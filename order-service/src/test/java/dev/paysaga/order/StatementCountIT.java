@@ -8,7 +8,7 @@ import dev.paysaga.events.StockCommitted;
 import dev.paysaga.order.domain.Terms;
 import dev.paysaga.order.domain.request.Validation.Valid;
 import dev.paysaga.saga.state.Actor;
-import dev.paysaga.testkit.SentStatements;
+import dev.paysaga.testtools.SentStatements;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -4,11 +4,11 @@ import static dev.paysaga.explorer.Invariant.always;
 import static dev.paysaga.explorer.Invariant.atRest;
 import static dev.paysaga.simulation.PaymentInvariants.each;
 
-import dev.paysaga.account.provider.domain.Snapshot;
-import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.PaymentRefund;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.explorer.Invariant;
 import dev.paysaga.order.domain.Capture;

@@ -1,8 +1,5 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.CallRules;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
@@ -14,6 +11,9 @@ import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.WorkOrderReactions;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.ResolveWorkOrder;
 import java.time.Duration;

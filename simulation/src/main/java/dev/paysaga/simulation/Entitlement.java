@@ -1,9 +1,9 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.provider.domain.Snapshot;
-import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentRefund;
+import dev.paysaga.account.provider.domain.Snapshot;
+import dev.paysaga.account.provider.domain.Snapshot.RefundStatus;
 import dev.paysaga.events.RefundKind;
 import java.util.ArrayList;
 import java.util.HashMap;

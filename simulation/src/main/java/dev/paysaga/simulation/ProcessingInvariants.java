@@ -7,9 +7,9 @@ import static dev.paysaga.simulation.CardInvariants.wasAbandoned;
 import static dev.paysaga.simulation.PaymentInvariants.each;
 import static java.time.Duration.ZERO;
 
-import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.explorer.Invariant;
 import dev.paysaga.inventory.domain.Reservation;
 import dev.paysaga.order.domain.Deadlines;

@@ -1,11 +1,11 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.RefundKind;
 import dev.paysaga.simulation.AccountRole.Money;
 import java.util.HashMap;

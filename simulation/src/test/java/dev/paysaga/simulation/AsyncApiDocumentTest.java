@@ -3,7 +3,7 @@ package dev.paysaga.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,8 +3,6 @@ package dev.paysaga.simulation;
 import static dev.paysaga.simulation.SampleData.EUR;
 import static java.util.Objects.requireNonNull;
 
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Card.Fact;
@@ -14,6 +12,8 @@ import dev.paysaga.account.payment.domain.CardCall.State;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.explorer.Command;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.simulation.AccountRole.Money;

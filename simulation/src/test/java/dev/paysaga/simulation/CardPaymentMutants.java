@@ -34,8 +34,6 @@ import static dev.paysaga.simulation.SampleData.MERCHANT;
 import static dev.paysaga.simulation.SampleData.ORDER;
 import static dev.paysaga.simulation.SampleData.PRICE;
 
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.CallRules;
 import dev.paysaga.account.payment.domain.Card.Fact;
@@ -46,6 +44,8 @@ import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.CaptureFailed;
 import dev.paysaga.events.CaptureRequested;

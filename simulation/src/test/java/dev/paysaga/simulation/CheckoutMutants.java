@@ -32,8 +32,6 @@ import static dev.paysaga.simulation.SampleData.MERCHANT;
 import static dev.paysaga.simulation.SampleData.ORDER;
 import static dev.paysaga.simulation.SampleData.PRICE;
 
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
@@ -41,6 +39,8 @@ import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.Decision;
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.PaymentActionRequired;

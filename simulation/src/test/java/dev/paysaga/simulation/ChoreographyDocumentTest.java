@@ -1,6 +1,6 @@
 package dev.paysaga.simulation;
 
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import org.junit.jupiter.api.Test;
 
 class ChoreographyDocumentTest {

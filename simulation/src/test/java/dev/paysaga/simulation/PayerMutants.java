@@ -17,7 +17,6 @@ import static dev.paysaga.simulation.PayerSideTest.REFUNDED_AND_DISPUTED;
 import static dev.paysaga.simulation.PayerSideTest.REFUND_LOST;
 import static dev.paysaga.simulation.PayerSideTest.UNREFUNDABLE;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Decision;
@@ -25,6 +24,7 @@ import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.PaymentRefund;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.RefundRequested;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
-import dev.paysaga.testkit.browser.Browser;
-import dev.paysaga.testkit.browser.Browser.Theme;
+import dev.paysaga.testtools.browser.Browser;
+import dev.paysaga.testtools.browser.Browser.Theme;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.openqa.selenium.WebElement;
 /** The API reference in Chromium. Screenshots go to {@code target/screenshots}. */
 @OnSharedStack
 @Tag("console")
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class ApiReferencePageIT {
 
     @AutoClose

@@ -8,15 +8,15 @@ import static dev.paysaga.system.CardShop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.chaos.clients.Concurrently;
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.sandbox.Books;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.chaos.clients.Concurrently;
-import dev.paysaga.cli.client.Answer;
-import dev.paysaga.cli.client.Services;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -6,15 +6,15 @@ import static dev.paysaga.system.CardShop.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.cli.client.Answer;
-import dev.paysaga.cli.client.Merchant;
-import dev.paysaga.cli.client.Services;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

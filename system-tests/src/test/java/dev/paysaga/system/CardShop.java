@@ -2,10 +2,6 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.sandbox.Books;
-import dev.paysaga.sandbox.Operation;
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.SandboxConnection;
@@ -13,6 +9,10 @@ import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.hooks.WebhookReceiver;
 import dev.paysaga.cli.processes.embedded.Stack;
 import dev.paysaga.cli.reconcile.Reconciliation;
+import dev.paysaga.sandbox.Books;
+import dev.paysaga.sandbox.Operation;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -6,9 +6,9 @@ import static dev.paysaga.system.CardShop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.cli.client.LedgerClient;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

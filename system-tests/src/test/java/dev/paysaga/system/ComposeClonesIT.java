@@ -2,10 +2,10 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.compose.ComposeSystem;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,14 +3,14 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.chaos.Chaos;
 import dev.paysaga.chaos.verdict.ChaosResult;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Ports;
 import dev.paysaga.cli.processes.compose.ComposeSystem;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

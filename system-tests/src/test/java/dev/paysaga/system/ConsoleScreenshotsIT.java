@@ -2,15 +2,15 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.SandboxConnection;
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.cli.client.Merchant;
-import dev.paysaga.cli.client.SandboxConnection;
-import dev.paysaga.cli.client.Services;
-import dev.paysaga.testkit.browser.Browser;
-import dev.paysaga.testkit.browser.Browser.Theme;
+import dev.paysaga.testtools.browser.Browser;
+import dev.paysaga.testtools.browser.Browser.Theme;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

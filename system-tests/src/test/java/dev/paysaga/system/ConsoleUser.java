@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
-import dev.paysaga.testkit.browser.Browser;
-import dev.paysaga.testkit.browser.Browser.Theme;
+import dev.paysaga.testtools.browser.Browser;
+import dev.paysaga.testtools.browser.Browser.Theme;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.WorkOrderResolver;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
@@ -12,6 +11,7 @@ import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.embedded.Stack;
 import dev.paysaga.cli.reconcile.Reconciliation;
+import dev.paysaga.reconciliation.Difference;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

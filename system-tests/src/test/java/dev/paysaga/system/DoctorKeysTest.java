@@ -3,9 +3,9 @@ package dev.paysaga.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.saga.secret.SecretSeal;
 import dev.paysaga.cli.doctor.domain.Finding;
 import dev.paysaga.cli.doctor.domain.KeyRules;
+import dev.paysaga.saga.secret.SecretSeal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

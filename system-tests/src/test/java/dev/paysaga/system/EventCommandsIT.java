@@ -4,9 +4,9 @@ import static dev.paysaga.system.CardShop.STACK;
 import static dev.paysaga.system.CardShop.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.reconciliation.ConsumerLag;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.cli.processes.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

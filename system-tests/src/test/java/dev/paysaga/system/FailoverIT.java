@@ -3,14 +3,14 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.SandboxConnection;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

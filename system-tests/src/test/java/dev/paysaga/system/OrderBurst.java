@@ -2,10 +2,10 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.simulation.history.History;
-import dev.paysaga.simulation.history.HistoryReplay;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.simulation.history.History;
+import dev.paysaga.simulation.history.HistoryReplay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

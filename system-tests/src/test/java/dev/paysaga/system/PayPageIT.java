@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.openqa.selenium.OutputType;
 
 /** A payer in Chromium. Screenshots go to {@code target/screenshots}. */
 @OnSharedStack
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class PayPageIT {
     @AutoClose
     private final CardShop shop = new CardShop();

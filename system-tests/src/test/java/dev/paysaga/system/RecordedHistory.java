@@ -1,11 +1,11 @@
 package dev.paysaga.system;
 
+import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.simulation.history.History;
 import dev.paysaga.simulation.history.History.Published;
 import dev.paysaga.simulation.history.History.Transition;
-import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.UndecodableEvent;

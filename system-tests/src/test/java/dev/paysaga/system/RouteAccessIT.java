@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.cli.processes.Await;
+import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.system.RouteAccess.Effect;
 import dev.paysaga.testkit.TestTokens;
 import java.net.InetSocketAddress;

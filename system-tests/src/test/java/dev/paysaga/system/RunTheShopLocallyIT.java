@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.client.OperatorClient;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.sandbox.BankStatement;
 import dev.paysaga.sandbox.BankStatement.Entry;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.cli.client.OperatorClient;
-import dev.paysaga.cli.client.Services;
-import dev.paysaga.cli.processes.Layout;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * A shop's staff at work, on a new embedded stack. {@code -Dpaysaga.running-stack=true} uses that of {@code ./paysaga up} instead.
  * Screenshots go to {@code target/screenshots}.
  */
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 @Tag("console")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.cli.client.Services;
+import dev.paysaga.sandbox.SandboxAccount;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

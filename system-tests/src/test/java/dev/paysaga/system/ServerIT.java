@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.sandbox.Books;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 /** One server installation through its life. The first test installs it. */
 @Tag("server")
 @ExtendWith(DockerEngine.class)
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ServerIT {
 

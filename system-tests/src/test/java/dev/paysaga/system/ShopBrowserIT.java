@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
-import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.Services;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.testtools.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 /** A visitor's first minutes, in Chromium only. Screenshots go to {@code target/screenshots}. */
 @OnSharedStack
 @Tag("console")
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class ShopBrowserIT {
     private static final int NARROW = 360;
 

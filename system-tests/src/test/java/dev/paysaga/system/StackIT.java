@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.ConfluentWire;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,10 +2,10 @@ package dev.paysaga.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.saga.EventIds;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.events.JsonEvents;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.saga.EventIds;
 import dev.paysaga.wire.ConfluentWire;
 import java.util.ArrayList;
 import java.util.HashMap;

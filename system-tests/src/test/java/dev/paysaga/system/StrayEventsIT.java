@@ -7,12 +7,12 @@ import static dev.paysaga.system.CardShop.eventually;
 import static dev.paysaga.system.CardShop.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.order.domain.OrderStatus;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.cli.client.Merchant;
-import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.wire.ConfluentWire;
 import java.util.EnumSet;
 import java.util.List;

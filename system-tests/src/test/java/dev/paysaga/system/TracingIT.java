@@ -7,10 +7,10 @@ import static dev.paysaga.system.CardShop.line;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.hooks.WebhookReceiver;
+import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.system.OtlpReceiver.Span;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.embedded.Stack;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,7 +34,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 @Order(SharedStack.FIRST + 1)
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 @Tag("console")
 class WebConsoleIT {
 

@@ -3,12 +3,12 @@ package dev.paysaga.account.cards;
 import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.account.cards.domain.KeyState;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.CardStore;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.Hint;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;

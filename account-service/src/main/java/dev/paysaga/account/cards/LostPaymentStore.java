@@ -1,10 +1,10 @@
 package dev.paysaga.account.cards;
 
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.PaymentProvider.OrderPage;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.StorableText;
 import java.sql.Timestamp;

@@ -2,13 +2,13 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.LostPaymentStore.Check;
 import dev.paysaga.account.cards.domain.LostPayment;
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;

@@ -1,10 +1,10 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.ledger.SqlConstants;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.policy.PageRefusals;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.saga.ops.StatementSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -2,12 +2,12 @@ package dev.paysaga.account.payment;
 
 import static dev.paysaga.saga.jdbc.Rows.column;
 
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.Payment;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.saga.AfterCommit;
 import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.RoundTrip;

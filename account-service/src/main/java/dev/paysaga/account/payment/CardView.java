@@ -1,8 +1,8 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -1,11 +1,11 @@
 package dev.paysaga.account.payment;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.Terms;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.shared.Owner;
 import dev.paysaga.saga.Names;
 import dev.paysaga.saga.openapi.ApiOperation;

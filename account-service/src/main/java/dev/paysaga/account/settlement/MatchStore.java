@@ -1,8 +1,8 @@
 package dev.paysaga.account.settlement;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.LedgerStore;
 import dev.paysaga.account.ledger.domain.Account;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.settlement.domain.ExpectedTransfer;
 import dev.paysaga.account.settlement.domain.MatchDecision;
 import dev.paysaga.account.settlement.domain.MatchDecision.ExpectedChange;

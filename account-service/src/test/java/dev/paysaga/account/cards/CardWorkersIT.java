@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.account.AccountTestBase;
 import dev.paysaga.account.cards.CardQueue.Claim;
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.LockedPayments;
 import dev.paysaga.account.payment.PaymentBatches;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.ProviderFailure;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.recovery.AccountRecovery;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderCanceled;

@@ -2,9 +2,9 @@ package dev.paysaga.account.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.domain.Outcome;
 import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.settlement.LineMatching;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;

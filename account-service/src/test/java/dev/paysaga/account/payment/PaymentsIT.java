@@ -15,7 +15,7 @@ import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.RestockLine;
 import dev.paysaga.saga.ImpossibleTransition;
 import dev.paysaga.saga.inbox.ReceivedEvent;
-import dev.paysaga.testkit.SentStatements;
+import dev.paysaga.testtools.SentStatements;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

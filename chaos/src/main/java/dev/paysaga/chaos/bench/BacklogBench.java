@@ -1,6 +1,5 @@
 package dev.paysaga.chaos.bench;
 
-import dev.paysaga.reconciliation.ConsumerLag;
 import dev.paysaga.chaos.bench.ProcessorTime.Used;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Services;
@@ -8,6 +7,7 @@ import dev.paysaga.cli.hooks.WebhookReceiver;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.reconciliation.ConsumerLag;
 import dev.paysaga.wire.AdminClients;
 import java.io.IOException;
 import java.sql.SQLException;

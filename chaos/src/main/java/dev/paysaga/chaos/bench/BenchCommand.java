@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.PaymentSystem;

@@ -2,9 +2,9 @@ package dev.paysaga.chaos.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.chaos.bench.ProcessorTime.Used;
+import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.processes.PaymentSystem;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,10 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.client.Merchant;
+import dev.paysaga.cli.client.SandboxConnection;
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.events.Tail;
+import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.events.OrderAuthorized;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderProcessing;
@@ -8,11 +13,6 @@ import dev.paysaga.events.Topics;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.cli.client.Merchant;
-import dev.paysaga.cli.client.SandboxConnection;
-import dev.paysaga.cli.client.Services;
-import dev.paysaga.cli.events.Tail;
-import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.wire.ConfluentWire;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.paysaga.chaos.bench;
 
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.SandboxFault;
-import dev.paysaga.sandbox.Traffic;
 import dev.paysaga.chaos.bench.CardLoad.Completed;
 import dev.paysaga.chaos.bench.ProcessorTime.Used;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.SandboxFault;
+import dev.paysaga.sandbox.Traffic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

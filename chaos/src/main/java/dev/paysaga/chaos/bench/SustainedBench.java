@@ -1,11 +1,11 @@
 package dev.paysaga.chaos.bench;
 
-import dev.paysaga.reconciliation.ConsumerLag;
-import dev.paysaga.reconciliation.KafkaLog;
 import dev.paysaga.chaos.bench.ProcessorTime.Used;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.reconciliation.ConsumerLag;
+import dev.paysaga.reconciliation.KafkaLog;
 import dev.paysaga.wire.AdminClients;
 import java.time.Duration;
 import java.util.ArrayList;

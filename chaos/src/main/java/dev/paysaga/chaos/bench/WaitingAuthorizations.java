@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.bench;
 
-import dev.paysaga.sandbox.Books;
-import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.sandbox.Books;
+import dev.paysaga.sandbox.SandboxAccount;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

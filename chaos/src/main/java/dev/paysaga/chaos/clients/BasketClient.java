@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.clients;
 
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.cli.client.Services;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

@@ -1,12 +1,12 @@
 package dev.paysaga.chaos.clients;
 
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.sandbox.TestMethod;
 import dev.paysaga.chaos.clients.Returns.Attempt;
 import dev.paysaga.chaos.clients.Returns.Sender;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Services;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
+import dev.paysaga.sandbox.TestMethod;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

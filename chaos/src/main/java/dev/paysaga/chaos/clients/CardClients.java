@@ -1,10 +1,10 @@
 package dev.paysaga.chaos.clients;
 
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.client.SandboxConnection;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.paysaga.chaos.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.chaos.clients.Returns.Attempt;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Services;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.wire.Operations.Decision.Action;
 import java.util.HashMap;
 import java.util.List;

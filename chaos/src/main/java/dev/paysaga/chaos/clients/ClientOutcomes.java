@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.clients;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.cli.client.NoResponse;
 import dev.paysaga.cli.client.UnexpectedAnswer;
+import dev.paysaga.reconciliation.Difference;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.clients;
 
-import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.chaos.clients.Returns.Attempt;
 import dev.paysaga.chaos.clients.Returns.Sender;
+import dev.paysaga.sandbox.SandboxAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package dev.paysaga.chaos.clients;
 
+import dev.paysaga.chaos.clients.Promise.Terms;
+import dev.paysaga.cli.events.Publisher;
+import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.events.CancelOrder;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.RefundOrder;
 import dev.paysaga.events.RestockLine;
-import dev.paysaga.chaos.clients.Promise.Terms;
-import dev.paysaga.cli.events.Publisher;
-import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.wire.ConfluentWire;
 import java.time.Instant;
 import java.util.List;

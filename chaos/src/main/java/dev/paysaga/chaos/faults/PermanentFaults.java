@@ -3,11 +3,11 @@ package dev.paysaga.chaos.faults;
 import static dev.paysaga.chaos.faults.FaultInjector.requireRunning;
 import static dev.paysaga.chaos.faults.FaultInjector.waitFor;
 
-import dev.paysaga.events.Topics;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.events.Topics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

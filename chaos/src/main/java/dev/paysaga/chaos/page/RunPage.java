@@ -1,10 +1,10 @@
 package dev.paysaga.chaos.page;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.faults.RunLog;
 import dev.paysaga.chaos.faults.RunLog.Outage;
 import dev.paysaga.chaos.verdict.ChaosResult;
 import dev.paysaga.chaos.verdict.OrderTimeline;
+import dev.paysaga.reconciliation.Difference;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;

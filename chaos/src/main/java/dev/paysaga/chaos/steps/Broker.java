@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.steps;
 
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.ConfluentWire;
 import java.util.HashMap;
 import java.util.List;

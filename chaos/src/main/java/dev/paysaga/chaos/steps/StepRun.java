@@ -1,6 +1,5 @@
 package dev.paysaga.chaos.steps;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.ClientLoad;
 import dev.paysaga.chaos.clients.Concurrently;
 import dev.paysaga.chaos.clients.Flow;
@@ -9,6 +8,7 @@ import dev.paysaga.chaos.verdict.StepTable;
 import dev.paysaga.chaos.verdict.StepTable.Point;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.reconciliation.Difference;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;

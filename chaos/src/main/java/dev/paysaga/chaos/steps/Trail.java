@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.steps;
 
-import dev.paysaga.reconciliation.ConsumerGroups;
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Databases;
+import dev.paysaga.reconciliation.ConsumerGroups;
+import dev.paysaga.reconciliation.Difference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.sandbox.Books;
 import dev.paysaga.chaos.clients.CardClients;
 import dev.paysaga.chaos.clients.Returns;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.sandbox.Books;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

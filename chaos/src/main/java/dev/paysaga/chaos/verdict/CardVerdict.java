@@ -2,15 +2,15 @@ package dev.paysaga.chaos.verdict;
 
 import static dev.paysaga.chaos.verdict.CardAudit.sum;
 
-import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.sandbox.Books;
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.Traffic;
 import dev.paysaga.chaos.clients.CardClients;
 import dev.paysaga.chaos.clients.UnknownRefunds;
 import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.sandbox.Books;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.Traffic;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.verdict;
 
+import dev.paysaga.chaos.faults.Fault;
 import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.reconciliation.Report;
-import dev.paysaga.chaos.faults.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

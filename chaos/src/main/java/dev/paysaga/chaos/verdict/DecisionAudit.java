@@ -1,10 +1,10 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Promise;
 import dev.paysaga.chaos.verdict.Published.Event;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.reconciliation.Difference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.Topics;
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.ClientLoad;
 import dev.paysaga.chaos.clients.Promise.Terms;
 import dev.paysaga.chaos.verdict.OpenWorkOrders.WorkOrder;
+import dev.paysaga.events.Topics;
+import dev.paysaga.reconciliation.Difference;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

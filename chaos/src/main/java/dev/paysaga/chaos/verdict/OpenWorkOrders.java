@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.Topics;
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.events.Topics;
+import dev.paysaga.reconciliation.Difference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

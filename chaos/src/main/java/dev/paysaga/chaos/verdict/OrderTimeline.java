@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.Amounts;
 import dev.paysaga.chaos.faults.RunLog;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.events.Amounts;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.sandbox.Books;
 import dev.paysaga.chaos.clients.CardClients;
 import dev.paysaga.chaos.clients.Returns;
 import dev.paysaga.chaos.verdict.RefundHistory.Request;
 import dev.paysaga.chaos.verdict.RefundHistory.WorkOrder;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.sandbox.Books;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.events.Topics;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.Topics;
 import dev.paysaga.wire.ConfluentWire;
 import java.util.Collection;
 import java.util.HashSet;

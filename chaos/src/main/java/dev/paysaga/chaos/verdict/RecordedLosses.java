@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Promise;
 import dev.paysaga.chaos.clients.Promise.Terms;
+import dev.paysaga.reconciliation.Difference;
 import java.util.List;
 
 /**

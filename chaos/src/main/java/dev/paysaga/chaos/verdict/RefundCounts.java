@@ -1,8 +1,8 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.sandbox.Books;
 import dev.paysaga.chaos.clients.Returns.Attempt;
 import dev.paysaga.chaos.clients.Returns.Sender;
+import dev.paysaga.sandbox.Books;
 import dev.paysaga.wire.Operations.Decision.Action;
 import java.util.List;
 import java.util.Map;

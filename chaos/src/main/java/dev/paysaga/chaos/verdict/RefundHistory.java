@@ -1,11 +1,11 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.RefundKind;
-import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.sandbox.Books;
 import dev.paysaga.chaos.clients.Returns;
 import dev.paysaga.chaos.clients.Returns.Attempt;
 import dev.paysaga.chaos.clients.Returns.Decision;
+import dev.paysaga.events.RefundKind;
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.sandbox.Books;
 import dev.paysaga.wire.Operations.Decision.Action;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Promise;
 import dev.paysaga.chaos.clients.Promises;
 import dev.paysaga.chaos.faults.RequestGaps;
@@ -12,6 +11,7 @@ import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.client.UnexpectedAnswer;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.reconciliation.Difference;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

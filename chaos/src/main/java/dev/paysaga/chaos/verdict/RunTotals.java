@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.chaos.verdict.Evidence.Work;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.reconciliation.Report;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.wire.ConfluentWire;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.MerchantServers.Arrival;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.reconciliation.Difference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.paysaga.chaos.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.cli.client.NoResponse;
+import dev.paysaga.reconciliation.Difference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -2,8 +2,6 @@ package dev.paysaga.chaos.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.chaos.faults.Fault;
 import dev.paysaga.chaos.faults.RunLog;
 import dev.paysaga.chaos.faults.RunLog.Outage;
@@ -13,6 +11,8 @@ import dev.paysaga.chaos.verdict.Evidence;
 import dev.paysaga.chaos.verdict.StepTable;
 import dev.paysaga.chaos.verdict.StepTable.Cell;
 import dev.paysaga.chaos.verdict.StepTable.Point;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.reconciliation.Report;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

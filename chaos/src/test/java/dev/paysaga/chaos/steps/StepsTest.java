@@ -2,10 +2,10 @@ package dev.paysaga.chaos.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Flow;
 import dev.paysaga.chaos.clients.Flow.Action;
 import dev.paysaga.chaos.verdict.StepTable.Point;
+import dev.paysaga.reconciliation.Difference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.paysaga.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.sandbox.Books;
 import dev.paysaga.chaos.clients.CardClients;
 import dev.paysaga.chaos.clients.Returns;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.sandbox.Books;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,10 +2,10 @@ package dev.paysaga.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.chaos.faults.Fault;
 import dev.paysaga.chaos.faults.ScheduledFault;
+import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.reconciliation.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.paysaga.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Promise;
 import dev.paysaga.chaos.verdict.DecisionAudit.Effect;
 import dev.paysaga.chaos.verdict.Published.Event;
+import dev.paysaga.reconciliation.Difference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.paysaga.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.Promise;
 import dev.paysaga.chaos.clients.Promise.Terms;
 import dev.paysaga.chaos.verdict.OpenWorkOrders.WorkOrder;
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.reconciliation.Difference;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package dev.paysaga.chaos.verdict;
 
-import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.sandbox.Books;
 import dev.paysaga.chaos.clients.Returns;
 import dev.paysaga.chaos.clients.Returns.Attempt;
 import dev.paysaga.chaos.clients.Returns.Sender;
 import dev.paysaga.chaos.verdict.RefundHistory.Request;
 import dev.paysaga.chaos.verdict.RefundHistory.WorkOrder;
+import dev.paysaga.events.WorkOrderKind;
+import dev.paysaga.sandbox.Books;
 import dev.paysaga.wire.Operations.Decision.Action;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package dev.paysaga.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.events.Tail;
 import dev.paysaga.events.PaymentDeclined;
 import dev.paysaga.reconciliation.Difference;
-import dev.paysaga.cli.events.Tail;
 import java.time.Instant;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,9 +2,9 @@ package dev.paysaga.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.chaos.clients.MerchantServers.Arrival;
 import dev.paysaga.chaos.verdict.WebhookAudit.Recorded;
+import dev.paysaga.reconciliation.Difference;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

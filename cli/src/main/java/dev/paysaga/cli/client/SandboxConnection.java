@@ -1,7 +1,7 @@
 package dev.paysaga.cli.client;
 
-import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.sandbox.SandboxAccount;
 import java.util.Map;
 
 /** A merchant's account at the sandbox, registered with account-service as a real Stripe account would be. */

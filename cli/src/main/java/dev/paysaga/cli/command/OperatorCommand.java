@@ -1,9 +1,9 @@
 package dev.paysaga.cli.command;
 
-import dev.paysaga.events.Amounts;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.events.Amounts;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.paysaga.cli.command;
 
-import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.reconciliation.Statements;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.paysaga.cli.control;
 
-import dev.paysaga.cli.command.PaysagaCommand;
-import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.SandboxConnection;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.client.UnexpectedAnswer;
+import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;

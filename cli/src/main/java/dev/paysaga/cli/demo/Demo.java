@@ -1,9 +1,9 @@
 package dev.paysaga.cli.demo;
 
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.cli.processes.InFlight;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.reconcile.Reconciliation;
+import dev.paysaga.reconciliation.Report;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;

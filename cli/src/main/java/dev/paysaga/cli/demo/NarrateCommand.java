@@ -1,12 +1,12 @@
 package dev.paysaga.cli.demo;
 
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.paysaga.cli.demo;
 
+import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.cli.events.Tail;
+import dev.paysaga.cli.processes.ComposeCommands;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderClosed;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.RefundFacts;
-import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.events.Tail;
-import dev.paysaga.cli.processes.ComposeCommands;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;

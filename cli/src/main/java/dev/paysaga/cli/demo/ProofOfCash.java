@@ -1,10 +1,6 @@
 package dev.paysaga.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.Amounts;
-import dev.paysaga.sandbox.BankStatement;
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.SandboxConnection;
@@ -13,6 +9,10 @@ import dev.paysaga.cli.finance.ImportText;
 import dev.paysaga.cli.finance.ProofText;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.events.Amounts;
+import dev.paysaga.sandbox.BankStatement;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.TestCard;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,10 +1,5 @@
 package dev.paysaga.cli.demo;
 
-import dev.paysaga.events.Amounts;
-import dev.paysaga.sandbox.Operation;
-import dev.paysaga.sandbox.SandboxAccount;
-import dev.paysaga.sandbox.SandboxFault;
-import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.SandboxConnection;
@@ -14,6 +9,11 @@ import dev.paysaga.cli.hooks.WebhookReceiver.Received;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.embedded.Stack;
+import dev.paysaga.events.Amounts;
+import dev.paysaga.sandbox.Operation;
+import dev.paysaga.sandbox.SandboxAccount;
+import dev.paysaga.sandbox.SandboxFault;
+import dev.paysaga.sandbox.TestCard;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.paysaga.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paysaga.events.Amounts;
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.events.JsonEvents;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.events.Amounts;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.ConfluentWire;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.paysaga.cli.demo;
 
-import dev.paysaga.cli.command.PaysagaCommand;
-import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.StackFailure;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,6 @@
 package dev.paysaga.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.doctor.domain.Finding;
 import dev.paysaga.cli.doctor.domain.HostRules;
@@ -13,6 +12,7 @@ import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.internal.TopicStates;
 import java.io.IOException;
 import java.net.URI;

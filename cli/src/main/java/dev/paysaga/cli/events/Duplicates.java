@@ -1,12 +1,12 @@
 package dev.paysaga.cli.events;
 
-import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.reconciliation.ConsumerGroups;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.events.Publisher.Receipt;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.reconciliation.ConsumerGroups;
 import dev.paysaga.wire.ConfluentWire;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paysaga.events.CancelOrder;
-import dev.paysaga.events.CaptureOrder;
-import dev.paysaga.events.RefundOrder;
 import dev.paysaga.cli.client.Merchant;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.Await;
+import dev.paysaga.events.CancelOrder;
+import dev.paysaga.events.CaptureOrder;
+import dev.paysaga.events.RefundOrder;
 import java.net.URLEncoder;
 import java.text.Normalizer;
 import java.time.Duration;

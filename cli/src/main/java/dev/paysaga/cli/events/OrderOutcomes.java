@@ -1,9 +1,9 @@
 package dev.paysaga.cli.events;
 
-import dev.paysaga.events.OrderRejected;
-import dev.paysaga.events.Topics;
 import dev.paysaga.cli.events.Publisher.Receipt;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.events.OrderRejected;
+import dev.paysaga.events.Topics;
 import dev.paysaga.wire.ConfluentWire;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,14 +1,14 @@
 package dev.paysaga.cli.events;
 
-import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.events.Topics;
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.events.Publisher.Receipt;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.events.Topics;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
 import java.io.IOException;

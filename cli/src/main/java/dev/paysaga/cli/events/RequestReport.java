@@ -3,10 +3,10 @@ package dev.paysaga.cli.events;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paysaga.events.CancelOrder;
-import dev.paysaga.events.OrderRequested;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.events.Publisher.Receipt;
+import dev.paysaga.events.CancelOrder;
+import dev.paysaga.events.OrderRequested;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

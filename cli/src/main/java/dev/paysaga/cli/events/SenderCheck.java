@@ -1,10 +1,10 @@
 package dev.paysaga.cli.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Ports;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

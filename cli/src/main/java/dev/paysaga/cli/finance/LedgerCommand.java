@@ -1,7 +1,7 @@
 package dev.paysaga.cli.finance;
 
-import dev.paysaga.cli.command.OperatorCommand;
 import dev.paysaga.cli.client.LedgerClient;
+import dev.paysaga.cli.command.OperatorCommand;
 import java.util.OptionalLong;
 
 /** A command that calls account-service. */

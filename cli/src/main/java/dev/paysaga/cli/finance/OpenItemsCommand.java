@@ -1,10 +1,10 @@
 package dev.paysaga.cli.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.Amounts;
-import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.LedgerClient;
+import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.events.Amounts;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

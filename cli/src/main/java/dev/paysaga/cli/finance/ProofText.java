@@ -1,9 +1,9 @@
 package dev.paysaga.cli.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.Amounts;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.events.Amounts;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package dev.paysaga.cli.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.Amounts;
-import dev.paysaga.cli.command.OptionFile;
-import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.LedgerClient;
+import dev.paysaga.cli.command.OptionFile;
+import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.events.Amounts;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.LocalDate;

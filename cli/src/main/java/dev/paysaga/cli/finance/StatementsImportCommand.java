@@ -1,9 +1,9 @@
 package dev.paysaga.cli.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.Amounts;
 import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.Amounts;
 import dev.paysaga.statements.StatementReader;
 import java.nio.file.Path;
 import java.time.LocalDate;

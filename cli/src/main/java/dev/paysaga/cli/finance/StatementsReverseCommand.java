@@ -1,9 +1,9 @@
 package dev.paysaga.cli.finance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.Amounts;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.LedgerClient;
+import dev.paysaga.events.Amounts;
 import java.util.Map;
 import java.util.UUID;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package dev.paysaga.cli.hooks;
 
+import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.hooks.WebhookReceiver.Received;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;

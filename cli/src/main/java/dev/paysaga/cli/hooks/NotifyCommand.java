@@ -3,11 +3,11 @@ package dev.paysaga.cli.hooks;
 import static dev.paysaga.cli.client.OperatorClient.accepted;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.WebhookAddress;
+import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.WebhookAddress;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.paysaga.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.ScopeOption;
 import dev.paysaga.cli.command.ServiceCommand;
-import dev.paysaga.cli.client.Answer;
-import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.processes.StackFailure;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.paysaga.cli.operators;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.ServiceCommand;
-import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;

@@ -68,9 +68,7 @@ public record Layout(Path home, Path state) {
 
     /** The jar of the command line. Its manifest lists the libraries. */
     public Path commandLine() {
-        return isInstallation()
-                ? only(app(), "cli-*[0-9].jar")
-                : only(home.resolve("cli/target"), "cli-*[0-9].jar");
+        return isInstallation() ? only(app(), "cli-*[0-9].jar") : only(home.resolve("cli/target"), "cli-*[0-9].jar");
     }
 
     /** The program {@code paysaga}, which started this one. */

@@ -1,9 +1,9 @@
 package dev.paysaga.cli.reconcile;
 
-import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.reconciliation.KafkaLog;
 import dev.paysaga.cli.command.OptionFile;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
+import dev.paysaga.reconciliation.KafkaLog;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.paysaga.cli.reconcile;
 
-import dev.paysaga.reconciliation.Report;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.ServiceOptions;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.InFlight;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.reconciliation.Report;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

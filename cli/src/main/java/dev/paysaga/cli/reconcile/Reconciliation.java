@@ -1,5 +1,8 @@
 package dev.paysaga.cli.reconcile;
 
+import dev.paysaga.cli.client.Services;
+import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.reconciliation.Comparison;
 import dev.paysaga.reconciliation.KafkaLog;
@@ -10,9 +13,6 @@ import dev.paysaga.reconciliation.StatementUnavailable;
 import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.reconciliation.TopicScan;
 import dev.paysaga.reconciliation.Window;
-import dev.paysaga.cli.client.Services;
-import dev.paysaga.cli.processes.PaymentSystem;
-import dev.paysaga.cli.processes.StackFailure;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
 import java.time.Clock;

@@ -1,10 +1,10 @@
 package dev.paysaga.cli.reconcile;
 
-import dev.paysaga.reconciliation.RestoreCheck;
-import dev.paysaga.reconciliation.RestoreCheck.Missing;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.ServiceOptions;
 import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.reconciliation.RestoreCheck;
+import dev.paysaga.reconciliation.RestoreCheck.Missing;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package dev.paysaga.cli.workorders;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.events.internal.ManualPayment;
-import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.processes.Layout;
 import java.io.PrintStream;
 
 /** Tells an operator what to do after a decision about money that is owed. */

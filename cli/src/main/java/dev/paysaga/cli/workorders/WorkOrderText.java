@@ -1,9 +1,9 @@
 package dev.paysaga.cli.workorders;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.cli.command.Terminal;
 import java.io.PrintStream;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package dev.paysaga.cli.workorders;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paysaga.events.WorkOrderKind;
-import dev.paysaga.cli.command.OperatorCommand;
-import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.client.Answer;
 import dev.paysaga.cli.client.OperatorClient;
+import dev.paysaga.cli.command.OperatorCommand;
+import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.wire.Operations.Decision.Action;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

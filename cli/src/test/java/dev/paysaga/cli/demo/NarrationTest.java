@@ -3,6 +3,7 @@ package dev.paysaga.cli.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.events.Tail;
 import dev.paysaga.events.OrderLine;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.OrderPlaced;
@@ -11,7 +12,6 @@ import dev.paysaga.events.PaymentBalanceChanged;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.RefundFacts;
 import dev.paysaga.events.RefundRequested;
-import dev.paysaga.cli.events.Tail;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package dev.paysaga.cli.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.cli.Main;
+import dev.paysaga.reconciliation.Statements;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

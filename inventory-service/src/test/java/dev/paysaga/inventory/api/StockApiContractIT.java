@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.inventory.InventoryTestBase;
 import dev.paysaga.testkit.TestTokens;
-import dev.paysaga.testkit.api.ApiContract;
-import dev.paysaga.testkit.api.HostileClient;
+import dev.paysaga.testtools.api.ApiContract;
+import dev.paysaga.testtools.api.HostileClient;
 import java.net.URI;
 import java.util.UUID;
 import javax.sql.DataSource;

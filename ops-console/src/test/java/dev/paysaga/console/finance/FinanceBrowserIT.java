@@ -6,7 +6,7 @@ import dev.paysaga.console.fixture.AccessibilityCheck;
 import dev.paysaga.console.fixture.LedgerServer;
 import dev.paysaga.console.fixture.StubFinance;
 import dev.paysaga.testkit.TestTokens;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
 /** The upload, which needs a script, and the accessibility of the finance pages. */
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class FinanceBrowserIT extends LedgerServer {
 
     private static final String IMPORTS = "/v1/statement-sources/main/imports";

@@ -9,7 +9,7 @@ import dev.paysaga.console.fixture.TlsProxy;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
 import dev.paysaga.testkit.TestTokens;
-import dev.paysaga.testkit.browser.Browser;
+import dev.paysaga.testtools.browser.Browser;
 import dev.paysaga.wire.Operations.Decision;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,7 +50,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Named operators in Chromium with a virtual authenticator, behind a proxy that terminates TLS. */
-@EnabledIf(value = "dev.paysaga.testkit.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)
 class PasskeysIT extends PagesServer {
 
     private static final String URL = TlsProxy.INSTANCE.url();

@@ -2,7 +2,7 @@ package dev.paysaga.system.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

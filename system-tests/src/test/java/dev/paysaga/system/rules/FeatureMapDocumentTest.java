@@ -4,7 +4,7 @@ import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.joining;
 
 import dev.paysaga.system.Repository;
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

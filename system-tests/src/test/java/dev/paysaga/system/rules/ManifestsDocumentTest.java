@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paysaga.system.Repository;
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

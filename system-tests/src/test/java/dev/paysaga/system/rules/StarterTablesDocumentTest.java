@@ -3,7 +3,7 @@ package dev.paysaga.system.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.system.Repository;
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

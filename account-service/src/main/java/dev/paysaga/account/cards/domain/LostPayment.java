@@ -1,7 +1,7 @@
 package dev.paysaga.account.cards.domain;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.wire.Operations.Subject;

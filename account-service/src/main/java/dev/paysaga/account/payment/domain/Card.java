@@ -1,9 +1,9 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.OrderPayment;
 import dev.paysaga.events.PaymentBalanceChanged;

@@ -1,7 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Outcome;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.provider.domain.Outcome;
 import dev.paysaga.saga.EventIds;
 import java.time.Instant;
 import java.util.UUID;

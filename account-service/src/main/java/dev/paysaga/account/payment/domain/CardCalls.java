@@ -1,12 +1,12 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.CardCall.State;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.PaymentBalance;
 import dev.paysaga.events.StockReserved;

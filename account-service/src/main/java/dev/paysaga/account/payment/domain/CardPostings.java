@@ -1,8 +1,8 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Transfer.Kind;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.util.List;
 import java.util.Objects;
 

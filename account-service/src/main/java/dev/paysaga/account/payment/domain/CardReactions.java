@@ -1,9 +1,9 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.account.provider.domain.ProviderCall;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;

@@ -4,13 +4,13 @@ import static dev.paysaga.account.payment.domain.PaymentRefund.Status.COMPLETED;
 import static dev.paysaga.account.payment.domain.PaymentRefund.Status.FAILED;
 import static dev.paysaga.account.payment.domain.PaymentRefund.Status.PENDING;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundState;
 import dev.paysaga.account.payment.domain.debts.RefundState.Money;
 import dev.paysaga.account.payment.domain.debts.RefundState.Request;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.saga.ImpossibleTransition;

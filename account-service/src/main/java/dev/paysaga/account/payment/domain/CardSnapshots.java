@@ -1,10 +1,10 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.Card.Fact;
 import dev.paysaga.account.payment.domain.CardCall.Kind;
 import dev.paysaga.account.payment.domain.Payment.Status;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

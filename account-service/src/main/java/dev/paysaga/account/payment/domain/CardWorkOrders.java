@@ -1,9 +1,9 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.payment.domain.debts.RefundStory;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder.Kind;
 import dev.paysaga.account.suspense.domain.ResolutionAction;

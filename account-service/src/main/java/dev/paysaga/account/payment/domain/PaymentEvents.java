@@ -1,7 +1,7 @@
 package dev.paysaga.account.payment.domain;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Reasons;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.CaptureFailed;
 import dev.paysaga.events.PaymentActionRequired;
 import dev.paysaga.events.PaymentAuthorized;

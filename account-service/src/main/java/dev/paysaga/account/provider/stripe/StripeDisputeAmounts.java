@@ -5,8 +5,8 @@ import static dev.paysaga.account.provider.stripe.StripeInquiry.present;
 
 import com.stripe.model.BalanceTransaction;
 import com.stripe.model.Dispute;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.provider.ProviderFailure;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.provider.Hint;
 import dev.paysaga.account.provider.InvalidCallback;
 import dev.paysaga.account.provider.PaymentProvider;
+import dev.paysaga.account.provider.domain.Snapshot;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.List;

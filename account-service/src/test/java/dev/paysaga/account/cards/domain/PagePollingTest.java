@@ -3,8 +3,6 @@ package dev.paysaga.account.cards.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.cards.CardProperties;
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.CardCalls;
 import dev.paysaga.account.payment.domain.CardReactions;
 import dev.paysaga.account.payment.domain.CardSnapshots;
@@ -12,6 +10,8 @@ import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.PaymentAccounts;
 import dev.paysaga.account.payment.domain.PaymentExamples;
 import dev.paysaga.account.payment.domain.policy.CardContext;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.events.OrderPayment;
 import dev.paysaga.events.StockReserved;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static dev.paysaga.account.payment.domain.PaymentExamples.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.accounts.domain.WalletRules;
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.Ledger;
 import dev.paysaga.account.payment.domain.policy.CardContext;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.CaptureRequested;
 import dev.paysaga.events.OrderCanceled;

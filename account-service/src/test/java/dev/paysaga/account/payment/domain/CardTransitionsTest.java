@@ -2,7 +2,7 @@ package dev.paysaga.account.payment.domain;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paysaga.testkit.GeneratedDocument;
+import dev.paysaga.testtools.GeneratedDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;

@@ -4,10 +4,10 @@ import static dev.paysaga.account.payment.domain.PaymentExamples.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.payment.domain.debts.RefundDebts;
 import dev.paysaga.account.payment.domain.debts.RefundPurpose;
 import dev.paysaga.account.payment.domain.debts.RefundState;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.suspense.domain.AccountWorkOrder;
 import dev.paysaga.events.RefundRequested;
 import dev.paysaga.events.ResolveWorkOrder;

@@ -2,8 +2,8 @@ package dev.paysaga.account.provider.stripe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.provider.domain.Snapshot.Status;
 import dev.paysaga.account.provider.ProviderFactory;
+import dev.paysaga.account.provider.domain.Snapshot.Status;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

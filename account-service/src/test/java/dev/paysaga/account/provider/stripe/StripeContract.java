@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paysaga.account.provider.domain.Outcome;
-import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot.Status;
 import dev.paysaga.account.provider.PaymentProvider;
 import dev.paysaga.account.provider.PaymentProviderContract;
 import dev.paysaga.account.provider.ProviderFactory;
+import dev.paysaga.account.provider.domain.Outcome;
+import dev.paysaga.account.provider.domain.ProviderCall;
+import dev.paysaga.account.provider.domain.Snapshot.Status;
 import dev.paysaga.statements.Line;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,10 +2,10 @@ package dev.paysaga.account.settlement.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.ledger.domain.Account;
 import dev.paysaga.account.ledger.domain.AccountRole;
 import dev.paysaga.account.ledger.domain.Transfer;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.account.settlement.domain.StatementLine.Status;
 import dev.paysaga.statements.Line;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.paysaga.cli.processes.embedded;
 
-import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.Ports;
 import dev.paysaga.cli.processes.Probe;
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.events.PaymentSaga;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

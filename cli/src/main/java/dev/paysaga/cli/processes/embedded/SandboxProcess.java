@@ -1,9 +1,9 @@
 package dev.paysaga.cli.processes.embedded;
 
-import dev.paysaga.sandbox.Sandbox;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.Ports;
 import dev.paysaga.cli.processes.Probe;
+import dev.paysaga.sandbox.Sandbox;
 import java.util.List;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.testkit.TestTokens;
-import dev.paysaga.testkit.api.Mutations;
+import dev.paysaga.testtools.api.Mutations;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -1,4 +1,4 @@
-package dev.paysaga.testkit;
+package dev.paysaga.testtools;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package dev.paysaga.testkit.api;
+package dev.paysaga.testtools.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
