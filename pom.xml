@@ -355,11 +355,6 @@
                 <version>1.5.1</version>
             </dependency>
             <dependency>
-                <groupId>com.github.siom79.japicmp</groupId>
-                <artifactId>japicmp</artifactId>
-                <version>0.27.0</version>
-            </dependency>
-            <dependency>
                 <groupId>io.kubernetes</groupId>
                 <artifactId>client-java-api</artifactId>
                 <version>24.0.0</version>

@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # PublicApiIT builds the last release
+          fetch-depth: 0 # .ci/run needs the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -18,6 +18,26 @@ final class ConfigurationDocument {
 
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
 
+    /** Only tests and Paysaga's own launchers set these, so the page leaves them out. */
+    private static final List<String> FOR_TESTS = List.of(
+            "account.cards.first-retry",
+            "account.cards.lease",
+            "account.cards.longest-retry",
+            "account.cards.payer-poll",
+            "account.hold-poll",
+            "account.refund-poll",
+            "account.rollup",
+            "inventory.reservation-poll",
+            "inventory.stock-sums",
+            "order.deadlines.poll",
+            "paysaga.console.compose-demo",
+            "paysaga.console.local-stack.command",
+            "paysaga.console.local-stack.failovers",
+            "paysaga.console.local-stack.ports",
+            "paysaga.reconciliation.poll",
+            "paysaga.webhooks.lease",
+            "saga.idempotency.clean-up-interval");
+
     private ConfigurationDocument() {}
 
     static String text() throws IOException {
@@ -38,6 +58,9 @@ final class ConfigurationDocument {
         var groups = new TreeMap<String, TreeMap<String, JsonNode>>();
         for (JsonNode property : properties()) {
             String name = property.path("name").asString();
+            if (FOR_TESTS.contains(name)) {
+                continue;
+            }
             groups.computeIfAbsent(name.substring(0, name.lastIndexOf('.')), any -> new TreeMap<>())
                     .merge(name, property, (one, other) -> one.has("defaultValue") ? one : other);
         }
@@ -58,10 +81,11 @@ final class ConfigurationDocument {
                 .toList();
     }
 
-    static List<String> names() throws IOException {
-        return properties().stream()
-                .map(property -> property.path("name").asString())
-                .toList();
+    /** Names in {@link #FOR_TESTS} that are not properties. */
+    static List<String> hiddenWithoutProperty() throws IOException {
+        var names = new ArrayList<>(FOR_TESTS);
+        properties().forEach(property -> names.remove(property.path("name").asString()));
+        return names;
     }
 
     private static List<JsonNode> properties() throws IOException {

@@ -14,6 +14,11 @@ final class ConfigurationDocumentTest {
     }
 
     @Test
+    void every_hidden_property_exists() throws IOException {
+        assertThat(ConfigurationDocument.hiddenWithoutProperty()).isEmpty();
+    }
+
+    @Test
     void every_property_has_a_meaning() throws IOException {
         assertThat(ConfigurationDocument.withoutMeaning())
                 .as("properties whose record component has no @param")

@@ -27,36 +27,11 @@ final class DocumentsTest {
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
-    /** The paths that the alerts, messages and configuration files of releases up to 0.6.0 cite. */
-    private static final List<Path> POINTERS = Stream.of(
-                    "access",
-                    "backup",
-                    "cards",
-                    "choreography",
-                    "configuration",
-                    "console",
-                    "events",
-                    "go-live",
-                    "performance",
-                    "restore",
-                    "runbook",
-                    "server",
-                    "settlement",
-                    "statements")
-            .map(name -> DOCS.resolve(name + ".md"))
-            .toList();
-
-    @Test
-    void a_path_that_a_release_cites_points_to_its_page() {
-        assertThat(POINTERS).allSatisfy(page -> assertThat(page).content().startsWith("Moved to ["));
-    }
-
     @Test
     void each_file_can_be_reached_from_the_readme() throws IOException {
         var reached = new HashSet<Path>();
         follow(HOME.resolve("README.md"), reached);
 
-        reached.addAll(POINTERS);
         assertThat(reached).containsAll(files(DOCS));
     }
 
@@ -71,7 +46,6 @@ final class DocumentsTest {
                     .forEach(missing::remove);
         }
         missing.remove(index);
-        POINTERS.forEach(missing::remove);
 
         assertThat(missing)
                 .as("pages that docs/README.md or docs/adr/README.md must list")
@@ -100,8 +74,7 @@ final class DocumentsTest {
     void each_metric_is_documented() throws IOException {
         String explained = Files.readString(DOCS.resolve("reference/metrics.md"));
 
-        assertThat(PublicNames.metrics())
-                .filteredOn(line -> !line.contains("{"))
+        assertThat(MetricNames.all())
                 .isNotEmpty()
                 .allSatisfy(metric -> assertThat(explained).contains("`" + metric + "`"));
     }

@@ -38,7 +38,7 @@ final class FeatureMapTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ledger/domain/Rule.java  | import shop.bank.Imports;                              | ledger does not declare "Uses: bank", which ledger/domain/Rule.java needs
-            domain/ledger/Rule.java  | int n = shop.bank.Imports.LIMIT;                       | ledger does not declare "Uses: bank"
+            ledger/domain/Rule.java  | int n = shop.bank.Imports.LIMIT;                       | ledger does not declare "Uses: bank"
             bank/Jobs.java           | import static shop.Main.NAME;                          | bank does not declare "Uses: the root package"
             bank/Imports.java        | class Imports {}                                       | bank no longer needs "Uses: ledger"
             bank/Matches.java        | sql("select 1 from lines join " + "transfers")         | bank does not declare "Reads: transfers"
