@@ -69,6 +69,13 @@ public final class MatchStore {
                 .single();
     }
 
+    /** Stops expecting this account's unmatched transfers. Needs the {@link #lock}. */
+    void deleteUnmatchedTransfers(String account) {
+        jdbc.sql("delete from expected_transfers where account_key = ? and match_id is null")
+                .param(account)
+                .update();
+    }
+
     PaymentFacts payments(Source source, List<StatementLine> batch, Set<UUID> unasked) {
         String[] references = batch.stream()
                 .filter(line -> source.providerAccountId() != null)

@@ -114,6 +114,9 @@ public final class SourceService {
         }
         matches.lock();
         sources.insert(source, actor);
+        // A source in another currency may have expected this account's transfers. From now on, this one's start
+        // decides.
+        matches.deleteUnmatchedTransfers(source.account());
         List<AccountRole> roles = source.type() == Source.Type.BANK
                 ? List.of(AccountRole.BANK, AccountRole.FEES)
                 : List.of(AccountRole.CLEARING, AccountRole.TRANSIT, AccountRole.FEES);

@@ -51,41 +51,38 @@ public final class SourceStore {
                 .singleRow();
     }
 
-    /** The caller holds the lock of {@link MatchStore}. */
     void insert(Source source, String actor) {
-        rows.update(
-                """
+        jdbc.sql("""
                 insert into statement_sources
                     (name, type, currency, account_numbers, start_date, zone, starts_at, opening_balance, opening_id, mapping,
                      provider_account_id, payout_text, pays_to, merchant_id, account_key, transit_account, fees_account, actor,
                      unrelated_texts)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-                """,
-                source.name(),
-                source.type().name(),
-                source.currency(),
-                source.accountNumbers().toArray(String[]::new),
-                source.startDate(),
-                source.zone().getId(),
-                Timestamp.from(source.startsAt()),
-                source.openingBalance(),
-                source.openingId(),
-                source.mapping(),
-                source.providerAccountId(),
-                source.payoutText(),
-                source.paysTo(),
-                source.merchantId(),
-                source.account(),
-                source.type() == Source.Type.PROVIDER ? source.key(AccountRole.TRANSIT) : null,
-                source.key(AccountRole.FEES),
-                actor,
-                source.unrelatedTexts().toArray(String[]::new));
+                values (:name, :type, :currency, :accountNumbers, :startDate, :zone, :startsAt, :openingBalance, :openingId, :mapping,
+                        :providerAccountId, :payoutText, :paysTo, :merchantId, :account, :transitAccount, :feesAccount, :actor,
+                        :unrelatedTexts)
+                """)
+                .param("name", source.name())
+                .param("type", source.type().name())
+                .param("currency", source.currency())
+                .param("accountNumbers", source.accountNumbers().toArray(String[]::new))
+                .param("startDate", source.startDate())
+                .param("zone", source.zone().getId())
+                .param("startsAt", Timestamp.from(source.startsAt()))
+                .param("openingBalance", source.openingBalance())
+                .param("openingId", source.openingId())
+                .param("mapping", source.mapping())
+                .param("providerAccountId", source.providerAccountId())
+                .param("payoutText", source.payoutText())
+                .param("paysTo", source.paysTo())
+                .param("merchantId", source.merchantId())
+                .param("account", source.account())
+                .param("transitAccount", source.type() == Source.Type.PROVIDER ? source.key(AccountRole.TRANSIT) : null)
+                .param("feesAccount", source.key(AccountRole.FEES))
+                .param("actor", actor)
+                .param("unrelatedTexts", source.unrelatedTexts().toArray(String[]::new))
+                .update();
         jdbc.sql("insert into source_progress (source) values (?)")
                 .param(source.name())
-                .update();
-        // A source in another currency may have expected these. From now on, this one's start decides.
-        jdbc.sql("delete from expected_transfers where account_key = ? and match_id is null")
-                .param(source.account())
                 .update();
     }
 

@@ -4,7 +4,6 @@ import dev.paysaga.statements.StatementException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -30,22 +29,6 @@ public final class StatementReader {
     private static final Pattern MT940 = Pattern.compile("[^\"]*?(?:^|[\\p{Cc}&&[^\\t]]|\\{4:) *+:(?:20|25|60F):");
 
     private StatementReader() {}
-
-    /** @deprecated use {@link StatementFiles} */
-    @Deprecated
-    public static List<Statement> read(Path file, @Nullable CsvMapping mapping) throws IOException {
-        return read(file, mapping, () -> {});
-    }
-
-    /** @deprecated use {@link StatementFiles} */
-    @Deprecated
-    public static List<Statement> read(Path file, @Nullable CsvMapping mapping, Runnable progress) throws IOException {
-        var files = new StatementFiles(mapping, ZoneOffset.UTC, progress);
-        files.add("", file);
-        return files.files().stream()
-                .flatMap(each -> each.statements().stream())
-                .toList();
-    }
 
     /**
      * Reads content in memory. For files and ZIPs, see {@link StatementFiles}.

@@ -65,11 +65,8 @@ public record SourceForm(Map<String, String> fields) {
         var body = new LinkedHashMap<String, Object>();
         CHANGEABLE.stream().filter(fields::containsKey).forEach(field -> body.put(field, get(field)));
         body.put("accountNumbers", accountNumbers());
-        // Only if changed: account-service 0.3.0 refuses the member.
-        List<String> texts = get("unrelatedTexts").lines().toList();
-        if (fields.containsKey("unrelatedTexts")
-                && !texts.equals(Objects.requireNonNullElse(source.unrelatedTexts(), List.of()))) {
-            body.put("unrelatedTexts", texts);
+        if (fields.containsKey("unrelatedTexts")) {
+            body.put("unrelatedTexts", get("unrelatedTexts").lines().toList());
         }
         body.put("retired", !get("retired").isEmpty());
         long openingBalance = openingBalance(source.currency());
