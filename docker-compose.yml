@@ -93,6 +93,7 @@ x-service-environment: &service-environment
   JDK_JAVA_OPTIONS: ${PAYSAGA_SERVICE_OPTS:--XX:TieredStopAtLevel=1}
   # Passed on if they are set.
   SAGA_ADMISSION_SENDERS:
+  # This setting no longer exists. It is passed on so that the services can refuse it.
   SAGA_ADMISSION_OTHERSENDERS:
   # Empty unless PAYSAGA_TRACING is set: nothing is exported.
   OTEL_EXPORTER_OTLP_ENDPOINT: ${PAYSAGA_TRACING:+http://jaeger:4318}

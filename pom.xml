@@ -152,6 +152,11 @@
                 <scope>import</scope>
             </dependency>
             <dependency>
+                <groupId>com.bucket4j</groupId>
+                <artifactId>bucket4j_jdk17-core</artifactId>
+                <version>8.21.0</version>
+            </dependency>
+            <dependency>
                 <groupId>dev.paysaga</groupId>
                 <artifactId>paysaga-registry-client</artifactId>
                 <version>${project.version}</version>

@@ -40,8 +40,6 @@ management:
 saga:
   database:
     read-committed: true
-  admission:
-    other-senders: park-unless-upgraded
   web:
     refuse-unknown-parameters: true
     times-with-microseconds: true

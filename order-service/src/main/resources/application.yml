@@ -31,7 +31,6 @@ saga:
   database:
     read-committed: true
   admission:
-    other-senders: park-unless-upgraded
     unknown-types: park
   web:
     refuse-unknown-parameters: true

@@ -59,7 +59,8 @@ public enum WorkOrderKind {
             WRITE_OFF),
     API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF),
     PAID_TWICE("order", "A reference may have been paid twice", WRITE_OFF),
-    OTHER_SENDER("console", "Another program writes to a service's topic, and its events are applied", WRITE_OFF),
+    OTHER_SENDER(
+            "console", "An earlier release applied events that another program wrote to a service's topic", WRITE_OFF),
     INVOICE_DIFFERENCE("account", "The bank transfers for a reference do not fit its price or its state", WRITE_OFF);
 
     private final @Nullable String service;

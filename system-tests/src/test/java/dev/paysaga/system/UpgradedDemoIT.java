@@ -3,14 +3,11 @@ package dev.paysaga.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.cli.client.Services;
-import dev.paysaga.cli.processes.Databases;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,12 +34,7 @@ final class UpgradedDemoIT {
         String after;
         try {
             after = paysaga.succeed("demo");
-            // Installations check the senders if 0.7.0 or a later release created them.
-            if (Release.all().indexOf(release) < Release.all().indexOf(Release.of("0.7.0"))) {
-                assertThatOtherSendersAreAppliedAndReportedOnce(paysaga);
-            } else {
-                assertThat(publishAsOtherSender(paysaga).output()).contains("Only order-service publishes");
-            }
+            assertThat(publishAsOtherSender(paysaga).output()).contains("Only order-service publishes");
         } finally {
             paysaga.discard();
         }
@@ -64,25 +56,6 @@ final class UpgradedDemoIT {
                 "reason",
                 "TIMED_OUT"));
         return paysaga.program("bash", "-c", "./paysaga publish order.compensations - <<< \"$0$0\"", canceled);
-    }
-
-    private static void assertThatOtherSendersAreAppliedAndReportedOnce(CommandLine paysaga) {
-        Databases databases = paysaga.stack().databases();
-
-        CommandLine.Result result = publishAsOtherSender(paysaga);
-
-        assertThat(result.code()).as(result.output()).isZero();
-        Awaitility.await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-            assertThat(
-                            databases.number(
-                                    "account",
-                                    "select count(*) from outbox where event_type = 'PaymentVoided' and headers ->> 'paysaga_merchant_id' = 'other-sender'"))
-                    .isEqualTo(2);
-            assertThat(databases.number(
-                            "console",
-                            "select count(*) from work_orders where detail like '%saga.admission.other-senders%'"))
-                    .isOne();
-        });
     }
 
     private static int reconciledOrders(String output) {

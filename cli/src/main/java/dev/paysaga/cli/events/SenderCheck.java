@@ -20,7 +20,7 @@ final class SenderCheck {
     private SenderCheck() {}
 
     /**
-     * @return a warning if the services may apply the records of another sender
+     * @return a warning if no service runs that could admit another sender
      * @throws StackFailure if all running services refuse one of the senders
      */
     static Optional<String> check(Ports ports, String topic, List<Outgoing> records) {
@@ -46,14 +46,9 @@ final class SenderCheck {
         String advice = "Only " + service + "-service publishes to " + topic + ". "
                 + saga.requestInsteadOf(stray.type()).orElseThrow() + ". ";
         if (rules.isEmpty()) {
-            return Optional.of(advice + "No service is running; by default they park the records of other senders.");
+            return Optional.of(advice + "No service is running; they park the records of other senders.");
         }
-        if (rules.stream().allMatch(rule -> rule.path("othersRefused").asBoolean())) {
-            throw new StackFailure(advice + "To play that service, add --as " + service + ". Nothing was published.");
-        }
-        return Optional.of(
-                advice + "This installation applies the events of other senders, which can leave its books wrong."
-                        + " To prevent that, set saga.admission.other-senders=park.");
+        throw new StackFailure(advice + "To play that service, add --as " + service + ". Nothing was published.");
     }
 
     private static boolean admits(JsonNode rule, Outgoing record) {
@@ -62,7 +57,7 @@ final class SenderCheck {
                 .anyMatch(sender -> sender.asText().equals(record.source()));
     }
 
-    /** Empty if the service does not respond. That of an earlier release responds without a rule. */
+    /** Empty if the service does not respond. */
     private static Optional<JsonNode> rule(Ports ports, String service) {
         try {
             URLConnection info = URI.create("http://" + ports.host(service) + ":"

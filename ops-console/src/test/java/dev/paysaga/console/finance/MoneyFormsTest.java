@@ -42,7 +42,10 @@ class MoneyFormsTest {
         Jwt token =
                 Jwt.withTokenValue("t").header("alg", "RS256").subject("ada").build();
         Operator operator = Operator.of(
-                token, AuthorityUtils.createAuthorityList("SCOPE_ops", scope), new OpsProperties("ops:money"), null);
+                token,
+                AuthorityUtils.createAuthorityList("SCOPE_ops", scope),
+                new OpsProperties("ops:money", Map.of(), "ops:money"),
+                null);
         var frame = new Frame(operator, "", "", "", "/finance/sources", "", path -> path);
         SourceForm form = SourceForm.of(SOURCE);
         var history = new ActionFlow.History(List.of(), null);

@@ -233,7 +233,7 @@ class SessionIT extends LedgerServer {
     /** Sends the browser's cookies through the filters of a replica that shares only the database. */
     private boolean isSignedInAtReplicaWith(JwtDecoder tokens) throws Exception {
         var filter = new SessionTokenFilter(
-                new OperatorSessions(tokens, store, refresher, passkeys, new OpsProperties("ops")));
+                new OperatorSessions(tokens, store, refresher, passkeys, new OpsProperties("ops", Map.of(), "ops")));
         var request = new MockHttpServletRequest("GET", "/actions");
         request.setCookies(cookies());
         try {

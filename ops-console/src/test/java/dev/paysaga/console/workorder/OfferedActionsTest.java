@@ -145,7 +145,10 @@ class OfferedActionsTest {
         Jwt token =
                 Jwt.withTokenValue("t").header("alg", "RS256").subject("ada").build();
         Operator operator = Operator.of(
-                token, AuthorityUtils.createAuthorityList(authorities), new OpsProperties("ops:money"), null);
+                token,
+                AuthorityUtils.createAuthorityList(authorities),
+                new OpsProperties("ops:money", Map.of(), "ops:money"),
+                null);
         var frame = new Frame(operator, "", "", "", "/work-orders", "", path -> path);
         var html = new StringOutput();
         TemplateEngine.createPrecompiled(ContentType.Html)

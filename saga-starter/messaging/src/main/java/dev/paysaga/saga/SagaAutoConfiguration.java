@@ -3,10 +3,8 @@ package dev.paysaga.saga;
 import dev.paysaga.saga.trace.Spans;
 import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.saga.workorder.WorkOrders;
-import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
@@ -15,7 +13,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.StringUtils;
 
 /** Beans that all packages of the starter use. Each package has its own auto-configuration. */
 @AutoConfiguration(
@@ -41,20 +38,6 @@ public final class SagaAutoConfiguration {
     Traces sagaTraces(ObjectProvider<Spans> spans, SagaDatabase database) {
         Spans present = spans.getIfAvailable();
         return present == null ? Traces.OFF : new Traces(present, database.jdbc());
-    }
-
-    /** Releases up to 0.2.0 used these bean names, which an existing application may have taken. */
-    @Bean
-    static BeanFactoryPostProcessor sagaFormerBeanNames() {
-        return beans -> {
-            for (String former :
-                    List.of("commandExecutor", "delivery", "outbox", "parkingLot", "reactor", "workOrders")) {
-                String name = "saga" + StringUtils.capitalize(former);
-                if (beans.containsBean(name) && !beans.containsBean(former)) {
-                    beans.registerAlias(name, former);
-                }
-            }
-        };
     }
 
     /** The starter and the service's stores share this template, and treat a row that is not returned as missing. */

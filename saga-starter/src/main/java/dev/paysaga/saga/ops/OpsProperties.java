@@ -42,16 +42,6 @@ public record OpsProperties(String moneyScope, Map<String, Long> approvalLimits,
                 approveScope == null || approveScope.isBlank() ? moneyScope : approveScope.strip());
     }
 
-    /** The money scope also allows approvals. */
-    public OpsProperties(String moneyScope, Map<String, Long> approvalLimits) {
-        this(moneyScope, approvalLimits, moneyScope);
-    }
-
-    /** Without approval limits. */
-    public OpsProperties(String moneyScope) {
-        this(moneyScope, Map.of());
-    }
-
     /** @throws Problem if the caller may not decide about money */
     public void requireMoneyScope(Caller caller) {
         if (!caller.may(moneyScope)) {

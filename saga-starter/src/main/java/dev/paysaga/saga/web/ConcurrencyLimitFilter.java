@@ -43,12 +43,6 @@ public final class ConcurrencyLimitFilter extends OncePerRequestFilter {
         }
     }
 
-    /** @deprecated use {@link #releasePermit} */
-    @Deprecated
-    public static void stepAside(HttpServletRequest request) {
-        releasePermit(request);
-    }
-
     /**
      * Counts the request's permit as this owner's, once the token has been checked.
      *

@@ -35,10 +35,6 @@ import tools.jackson.databind.json.JsonMapper;
 @ImportAutoConfiguration
 public class WebAutoConfiguration {
 
-    /** @deprecated use {@link FilterOrder#BODY_LIMIT} */
-    @Deprecated
-    public static final int BODY_LIMIT_ORDER = FilterOrder.BODY_LIMIT;
-
     /**
      * Several times the requests in progress, for clients that keep a connection open between two requests. A connection takes
      * about 20 KB, so the 8,192 of Tomcat's default could exceed the memory of a small replica.

@@ -9,10 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.annotation.Configuration;
 
 final class LaneDataSourceAutoConfigurationTest {
 
@@ -67,29 +65,4 @@ final class LaneDataSourceAutoConfigurationTest {
         service.withPropertyValues(settings.split(" "))
                 .run(context -> assertThat(context).getFailure().hasMessageContaining(name));
     }
-
-    /** The name of release 0.1.0, in {@code spring.autoconfigure.exclude} of services that have a pool of their own. */
-    @Test
-    void the_former_name_still_excludes_this_configuration() {
-        new ApplicationContextRunner()
-                .withUserConfiguration(WholeService.class)
-                .withBean(ServiceContexts.ClosedPools.class)
-                .withPropertyValues(
-                        "spring.autoconfigure.exclude=dev.paysaga.saga.inbox.LaneDataSourceAutoConfiguration",
-                        "spring.application.name=shop",
-                        "spring.datasource.url=jdbc:postgresql://127.0.0.1:1/nowhere",
-                        "spring.flyway.enabled=false",
-                        "spring.kafka.bootstrap-servers=127.0.0.1:1",
-                        "saga.consumer.enabled=false",
-                        "saga.relay.enabled=false",
-                        "saga.schema-registry-url=mock://shop")
-                .run(context -> assertThat(context)
-                        .hasNotFailed()
-                        .hasSingleBean(DataSource.class)
-                        .doesNotHaveBean(PoolRoutingDataSource.class));
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
-    static class WholeService extends ServiceContexts.Language {}
 }

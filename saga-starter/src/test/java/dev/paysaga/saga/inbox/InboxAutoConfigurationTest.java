@@ -3,7 +3,6 @@ package dev.paysaga.saga.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.saga.SagaProperties;
-import dev.paysaga.saga.parking.Rehandler;
 import dev.paysaga.saga.workorder.WorkOrders;
 import java.time.Duration;
 import java.util.Collection;
@@ -31,17 +30,6 @@ final class InboxAutoConfigurationTest {
                         .rootCause()
                         .hasMessage("This service consumes no events: declare a bean of type Participant, or set"
                                 + " saga.consumer.enabled=false if it only publishes."));
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void programs_of_release_0_1_0_can_inject_the_former_types() {
-        service.run(context -> {
-            Reactor<?> reactor = context.getBean("reactor", Reactor.class);
-            assertThat(reactor.workOrderKinds()).isEmpty();
-            assertThat(context.getBean(Rehandler.class)).isSameAs(reactor);
-            assertThat(reactor.reason(new IllegalStateException("a bug"))).isEqualTo("IllegalStateException: a bug");
-        });
     }
 
     @ParameterizedTest
@@ -96,7 +84,7 @@ final class InboxAutoConfigurationTest {
                         () -> new WorkOrders(new org.springframework.jdbc.core.JdbcTemplate(own)))
                 .run(context -> {
                     assertThat(context.getBean(DataSource.class)).isSameAs(own);
-                    assertThat(context).hasSingleBean(WorkOrders.class).doesNotHaveBean("workOrders");
+                    assertThat(context).hasSingleBean(WorkOrders.class).doesNotHaveBean("sagaWorkOrders");
                 });
     }
 
@@ -107,6 +95,12 @@ final class InboxAutoConfigurationTest {
         service.withPropertyValues("saga.service-name=till")
                 .run(context -> assertThat(context.getBean(SagaProperties.class).serviceName())
                         .isEqualTo("till"));
+    }
+
+    @Test
+    void the_removed_sender_switch_is_accepted_if_it_parks() {
+        service.withPropertyValues("saga.admission.other-senders=park")
+                .run(context -> assertThat(context).hasSingleBean(Senders.class));
     }
 
     @Test
@@ -138,6 +132,7 @@ final class InboxAutoConfigurationTest {
         "saga.consumer.compensation-share=0  , saga.consumer.compensation-share must be above 0 and at most 1",
         "saga.consumer.compensation-share=1.1, saga.consumer.compensation-share must be above 0 and at most 1",
         "saga.consumer.compensation-share=NaN, saga.consumer.compensation-share must be above 0 and at most 1",
+        "saga.admission.other-senders=apply  , saga.admission.senders",
         "saga.inbox.retention=1d             , saga.inbox.retention must be longer than saga.outbox.retention",
     })
     void a_setting_that_makes_no_sense_is_named(String setting, String message) {

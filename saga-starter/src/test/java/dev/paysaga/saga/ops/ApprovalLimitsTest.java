@@ -92,10 +92,10 @@ class ApprovalLimitsTest {
     @ExtendWith(OutputCaptureExtension.class)
     void the_start_logs_the_limits_as_read_and_warns_of_missing_controls(CapturedOutput log) {
         OpsAutoConfiguration.logControls(
-                new OpsProperties("ops:money"), bind("SAGA_OPS_APPROVALLIMITS_EUR", "97"), true);
+                new OpsProperties("ops:money", Map.of(), "ops:money"), bind("SAGA_OPS_APPROVALLIMITS_EUR", "97"), true);
         assertThat(log).contains("0.97 EUR").doesNotContain("Set saga.ops");
 
-        OpsAutoConfiguration.logControls(new OpsProperties("ops"), ApprovalLimits.NONE, true);
+        OpsAutoConfiguration.logControls(new OpsProperties("ops", Map.of(), "ops"), ApprovalLimits.NONE, true);
         assertThat(log).contains("Set saga.ops.money-scope", "Set saga.ops.approval-limits");
     }
 

@@ -87,14 +87,6 @@ final class RelayAutoConfigurationTest {
     }
 
     @Test
-    void settings_without_effect_are_named_in_the_log(CapturedOutput output) {
-        service.run(context -> assertThat(output).doesNotContain("no effect"));
-
-        service.withPropertyValues("saga.relay.pollInterval=20ms")
-                .run(context -> assertThat(output).contains("no effect any more: saga.relay.poll-interval"));
-    }
-
-    @Test
     void a_database_that_is_not_postgresql_is_refused_at_the_start() {
         service.withPropertyValues(
                         "spring.datasource.url=jdbc:h2:mem:shop",
@@ -104,7 +96,7 @@ final class RelayAutoConfigurationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"slot-name, Shop-Outbox", "watermark-interval, 10s", "stream-timeout, 2s"})
+    @CsvSource({"slot-name, Shop-Outbox", "stream-timeout, 2s"})
     void a_value_that_cannot_work_is_refused_by_name(String name, String value) {
         service.withPropertyValues("saga.relay." + name + "=" + value)
                 .run(context ->

@@ -123,16 +123,6 @@ public final class KafkaBroker implements AutoCloseable {
         return records;
     }
 
-    /**
-     * Whether these topics are consumed up to their end.
-     *
-     * @deprecated renamed to {@link #isConsumed}
-     */
-    @Deprecated
-    public boolean isHeard(Collection<String> groups, Collection<String> topics) {
-        return isConsumed(groups, topics);
-    }
-
     /** Whether each partition of these topics was consumed up to its end by one of these consumer groups. */
     public boolean isConsumed(Collection<String> groups, Collection<String> topics) {
         var consumed = new HashMap<TopicPartition, Long>();

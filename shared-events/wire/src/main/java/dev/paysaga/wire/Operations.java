@@ -16,10 +16,6 @@ public interface Operations {
     /** For a catalog without such events. */
     Operations NONE = new Operations() {};
 
-    /** @deprecated use {@link #NONE} */
-    @Deprecated
-    Operations SILENT = NONE;
-
     /**
      * An event that could not be handled and is kept for a person.
      *
@@ -109,10 +105,6 @@ public interface Operations {
 
         /** No account was chosen. */
         public static final Where NONE = new Where(null, null, null);
-
-        /** @deprecated use {@link #NONE} */
-        @Deprecated
-        public static final Where UNSAID = NONE;
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.example.bookshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.example.bookshop.ExplicitSavesIT.OpenInView;
 import dev.example.bookshop.Submission.Result;
 import dev.paysaga.testkit.PostgresServer;
 import java.util.List;

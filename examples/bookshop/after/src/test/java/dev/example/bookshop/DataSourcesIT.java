@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.example.bookshop.ExplicitSavesIT.OpenInView;
 import dev.paysaga.testkit.PgBouncer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;

@@ -4,37 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.example.bookshop.Submission.Result;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** With one transaction per request, isolation is never weakened, and a refused form keeps what its controller has saved. */
-@ParameterizedClass
-@ValueSource(booleans = {false, true})
 final class RequestTransactionIT {
     private static TestShop shop;
     private static Customer customer;
 
-    @Parameter
-    boolean explicitSaves;
-
-    @BeforeParameterizedClassInvocation
-    static void start(boolean explicitSaves) throws Exception {
+    @BeforeAll
+    static void start() throws Exception {
         shop = new TestShop();
         shop.properties.put("saga.idempotency.transactions", "request");
-        shop.properties.put("saga.idempotency.explicit-saves", explicitSaves);
-        customer = ExplicitSavesIT.OpenInView.OFF
-                .start(shop, TransactionStyles.class)
-                .visitor()
-                .signIn("user");
+        customer = OpenInView.OFF.start(shop, TransactionStyles.class).visitor().signIn("user");
     }
 
-    @AfterParameterizedClassInvocation
+    @AfterAll
     static void stop() {
         shop.close();
     }

@@ -11,7 +11,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.orm.jpa.JpaTransactionManager;
 
-/** What {@code saga.idempotency.explicit-saves} does to the application's transaction manager. */
+/** What one transaction per request does to the application's transaction manager. */
 final class TransactionManagerIT {
     @AutoClose
     private final TestShop shop = new TestShop();
@@ -19,7 +19,6 @@ final class TransactionManagerIT {
     TransactionManagerIT() {
         shop.properties.put("saga.consumer.enabled", false);
         shop.properties.put("saga.idempotency.transactions", "");
-        shop.properties.put("saga.idempotency.explicit-saves", true);
     }
 
     @Test
@@ -31,17 +30,17 @@ final class TransactionManagerIT {
     }
 
     @Test
-    void a_subclass_stops_the_start() {
-        assertThatThrownBy(() -> shop.start(OwnManager.class))
+    void the_removed_explicit_saves_stop_the_start() {
+        shop.properties.put("saga.idempotency.explicit-saves", true);
+
+        assertThatThrownBy(shop::start)
                 .rootCause()
-                .hasMessageContainingAll("saga.idempotency.explicit-saves", OwnManager.class.getName());
+                .hasMessageContainingAll("saga.idempotency.explicit-saves", "transactions=application");
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void without_the_setting_a_subclass_starts_with_a_warning(CapturedOutput log) {
-        shop.properties.put("saga.idempotency.explicit-saves", "");
-
+    void a_subclass_starts_with_a_warning(CapturedOutput log) {
         shop.start(OwnManager.class);
 
         assertThat(log.getAll())

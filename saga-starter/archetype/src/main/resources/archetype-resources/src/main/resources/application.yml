@@ -7,8 +7,6 @@ saga:
   service-name: ${artifactId}
   # ops.events reports parked events to Paysaga's operators.
   produces: [shipping.events, order.requests, ops.events]
-  # An OrderPaid counts only if order-service has sent it.
-  admission.other-senders: park
 
 # The stand-in books no real parcel. Set CARRIER_URL to the API that does.
 carrier.url: stand-in

@@ -120,7 +120,7 @@ public final class RoundTrip {
      * Adds a change of so many rows. If it changes fewer, the round trip throws {@link RowsAreMissing}, and the transaction is to be
      * rolled back.
      *
-     * @param reason why rows can be missing, as for {@link Rows#requireCount}
+     * @param reason why rows can be missing, as the end of a sentence: "orders were changed by a concurrent transaction"
      * @param sql a single statement without a semicolon, and without {@code returning}
      */
     public void updateAll(int expected, String reason, String sql, @Nullable Object... parameters) {
@@ -160,13 +160,6 @@ public final class RoundTrip {
     /** Adds these changes and sends them. */
     public void write(Consumer<RoundTrip> changes) {
         changes.accept(this);
-        send();
-    }
-
-    /** @deprecated use {@link #send}, which this method calls */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void sendWithCommit() {
         send();
     }
 

@@ -21,7 +21,7 @@ import org.springframework.web.servlet.support.RequestContextUtils;
 /**
  * Applies the outcome of a controller to the request's transaction.
  *
- * <p>Without {@link ExplicitSaves}, it flushes JPA's changes while Spring MVC still handles the request. The commit comes later, in
+ * <p>It flushes JPA's changes while Spring MVC still handles the request. The commit comes later, in
  * {@link IdempotentPost}, where a violated constraint would bypass the application's exception handlers.
  */
 final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionResolver, Ordered {
@@ -36,7 +36,6 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
     private record Effect(
             TransactionStatus transaction,
             BufferedResponse response,
-            boolean savesEveryChange,
             Predicate<Object> isSaved,
             List<DataBinder> entityForms) {}
 
@@ -44,14 +43,13 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
             HttpServletRequest request,
             TransactionStatus transaction,
             BufferedResponse response,
-            boolean savesEveryChange,
             Predicate<Object> isSaved) {
-        request.setAttribute(
-                ATTRIBUTE, new Effect(transaction, response, savesEveryChange, isSaved, new ArrayList<>()));
+        request.setAttribute(ATTRIBUTE, new Effect(transaction, response, isSaved, new ArrayList<>()));
     }
 
+    /** Whether the request runs in a {@link RequestTransaction}, whose commit saves every changed entity. */
     static boolean savesEveryChange(HttpServletRequest request) {
-        return request.getAttribute(ATTRIBUTE) instanceof Effect effect && effect.savesEveryChange();
+        return request.getAttribute(ATTRIBUTE) instanceof Effect;
     }
 
     static void watch(HttpServletRequest request, DataBinder entityForm) {
@@ -103,7 +101,7 @@ final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionRes
         try {
             if (refusesEntity(request, effect)) {
                 request.setAttribute(FORM_REFUSED, true);
-            } else if (effect.savesEveryChange() && !effect.transaction().isRollbackOnly()) {
+            } else if (!effect.transaction().isRollbackOnly()) {
                 effect.transaction().flush();
             }
         } catch (RuntimeException e) {

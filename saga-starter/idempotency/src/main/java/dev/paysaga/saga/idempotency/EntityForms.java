@@ -14,8 +14,7 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.InitBinder;
 
 /**
- * Finds forms that are bound to a managed JPA entity. Without {@link ExplicitSaves}, a request with a key would save their input even
- * if the controller refuses it.
+ * Finds forms that are bound to a managed JPA entity. A request with a key would save their input even if the controller refuses it.
  */
 @ControllerAdvice
 final class EntityForms {

@@ -3,6 +3,7 @@ package dev.paysaga.saga.idempotency;
 import dev.paysaga.saga.IntegrationProperties;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
+import dev.paysaga.saga.RemovedSettings;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaDatabaseConfiguration;
 import dev.paysaga.saga.SagaSwitch;
@@ -11,8 +12,8 @@ import dev.paysaga.saga.web.ProblemWriter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -55,7 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ConditionalOnBean({JdbcClient.class, PlatformTransactionManager.class})
 @ConditionalOnBooleanProperty(name = "saga.idempotency.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({IdempotencyProperties.class, RequestProperties.class})
-@Import({SagaDatabaseConfiguration.class, ExplicitSavesConfiguration.class})
+@Import(SagaDatabaseConfiguration.class)
 @Conditional(SagaSwitch.On.class)
 public class IdempotencyAutoConfiguration {
 
@@ -84,22 +85,25 @@ public class IdempotencyAutoConfiguration {
         if (properties.leavesTransactionsAlone()) {
             return new WatchedDataSources(properties.otherDataSources());
         }
-        boolean explicitSaves = Boolean.TRUE.equals(properties.explicitSaves()) && RequestTransaction.HAS_HIBERNATE;
+        RemovedSettings.refuse(
+                environment,
+                "saga.idempotency.explicit-saves",
+                "Set saga.idempotency.transactions=application, or JPA saves every change to a loaded entity.",
+                "false",
+                "off",
+                "no",
+                "0");
         return new BeanPostProcessor() {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
-                return explicitSaves ? ExplicitSavesConfiguration.reporting(bean) : JoinedTransactions.reporting(bean);
+                return JoinedTransactions.reporting(bean);
             }
         };
     }
 
     @Bean
     Execution sagaExecution(
-            ListableBeanFactory beans,
-            KeyStore keys,
-            SagaDatabase database,
-            PlatformTransactionManager transactions,
-            ObjectProvider<ExplicitSaves> explicitSaves) {
+            ListableBeanFactory beans, KeyStore keys, SagaDatabase database, PlatformTransactionManager transactions) {
         if (beans.getBean("sagaTransactionWatch") instanceof WatchedDataSources sources) {
             sources.requireOne(beans, transactions, database.jdbc());
             return new ApplicationTransactions(keys, keys.access(), transactions);
@@ -111,7 +115,7 @@ public class IdempotencyAutoConfiguration {
                                     + " If you set any, set saga.idempotency.transactions=application",
                             transactions.getClass().getName());
         }
-        return new RequestTransaction(keys, transactions, explicitSaves.getIfAvailable());
+        return new RequestTransaction(keys, transactions);
     }
 
     @Bean
@@ -123,7 +127,13 @@ public class IdempotencyAutoConfiguration {
     @ConditionalOnClass({EntityManagerHolder.class, EntityManager.class})
     static final class Jpa {
         @Bean
-        EntityForms sagaEntityForms() {
+        EntityForms sagaEntityForms(RequestProperties properties, ListableBeanFactory beans) {
+            if (properties.transactions() == null && beans.getBeanNamesForType(EntityManagerFactory.class).length > 0) {
+                LoggerFactory.getLogger(IdempotencyAutoConfiguration.class)
+                        .warn("In a request with an Idempotency-Key, JPA saves every change to a loaded entity, even"
+                                + " without save(). Set saga.idempotency.transactions=application to leave your"
+                                + " transactions alone, or request if you rely on this");
+            }
             return new EntityForms();
         }
     }
@@ -139,7 +149,6 @@ public class IdempotencyAutoConfiguration {
     }
 
     @Bean
-    @SuppressWarnings("deprecation")
     IdempotentPost idempotentPost(
             IdempotencyProperties properties,
             RequestProperties requests,
@@ -149,7 +158,6 @@ public class IdempotencyAutoConfiguration {
             KeyStore keys,
             SagaDatabase database,
             ObjectProvider<SharedCommit<?, ?>> shared,
-            ObjectProvider<GroupedPost<?>> grouped,
             PlatformTransactionManager transactions,
             Execution execution,
             ObjectProvider<ProblemWriter> problems,
@@ -172,8 +180,7 @@ public class IdempotencyAutoConfiguration {
         MeterRegistry meters = registry.getIfAvailable(SimpleMeterRegistry::new);
         var transaction = new TransactionTemplate(transactions);
         // Only the starter's reader authorizes a request without its controller.
-        List<PostGroups<?, ?>> groups = Stream.<SharedCommit<?, ?>>concat(
-                        shared.stream(), grouped.stream().map(post -> new GroupedPostRoute<>(post.path(), post)))
+        List<PostGroups<?, ?>> groups = shared.stream()
                 .filter(route -> !standalone)
                 .<PostGroups<?, ?>>map(
                         route -> new PostGroups<>(route, keys, database.jdbc(), transaction, json.getObject(), meters))

@@ -101,10 +101,8 @@ final class IdempotentPost extends OncePerRequestFilter implements Ordered {
                 groups.stream().filter(each -> each.covers(request)).findFirst().orElse(null);
         if (group == null) {
             claim(keyed, synchronous, buffered, chain);
-        } else if (!(group.route() instanceof GroupedPostRoute)) {
+        } else {
             new UnclaimedRequest<>(this, problems, group, keyed, synchronous, buffered).passTo(chain);
-        } else if (!sendCommitted(group.commitWithoutController(keyed), response)) {
-            claim(keyed, synchronous, buffered, chain);
         }
     }
 

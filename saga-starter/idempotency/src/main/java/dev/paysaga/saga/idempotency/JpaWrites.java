@@ -48,7 +48,7 @@ final class JpaWrites implements TransactionSynchronization {
             var writes = new JpaWrites(factory, holder, session);
             session.addEventListeners(writes.queries);
             TransactionSynchronizationManager.registerSynchronization(writes);
-            writes.bind(new RequestEntities.ActiveHolder(writes.watched()));
+            writes.bind(new ActiveHolder(writes.watched()));
             return writes;
         }
         return null;
@@ -97,6 +97,15 @@ final class JpaWrites implements TransactionSynchronization {
     private void bind(EntityManagerHolder replacement) {
         TransactionSynchronizationManager.unbindResource(factory);
         TransactionSynchronizationManager.bindResource(factory, replacement);
+    }
+
+    private static final class ActiveHolder extends EntityManagerHolder {
+
+        ActiveHolder(EntityManager entities) {
+            super(entities);
+            setTransactionActive(true);
+            setSynchronizedWithTransaction(true);
+        }
     }
 
     private static final class FlushesOfQueries implements SessionEventListener {

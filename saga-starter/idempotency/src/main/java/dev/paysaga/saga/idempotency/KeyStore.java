@@ -50,7 +50,7 @@ final class KeyStore {
             where scope = ? and key = ? and token = ? and status is null and (select require_recovered(false))""";
 
     /**
-     * It "finishes" one lease from now. Until then, a retry waits for the real response; releases before 0.5.0 replay the mark at once.
+     * It "finishes" one lease from now. Until then, a retry waits for the real response.
      * The transaction may have switched to a tenant's role or schema, which its deferred triggers still need. A scan of the table would
      * make SERIALIZABLE transactions conflict.
      */

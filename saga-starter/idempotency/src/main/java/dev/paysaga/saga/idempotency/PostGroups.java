@@ -78,18 +78,6 @@ final class PostGroups<C, R> {
         return commits.submit(new Member<>(keyed, request, respond));
     }
 
-    /** As {@link #commit}, for the route of a {@link GroupedPost}. */
-    @SuppressWarnings({"deprecation", "unchecked"})
-    Optional<StoredResponse> commitWithoutController(Keyed keyed) {
-        Optional<C> request;
-        try {
-            request = ((GroupedPostRoute<C>) route).post().read(keyed.body());
-        } catch (RuntimeException invalid) { // the controller names the cause
-            return Optional.empty();
-        }
-        return request.flatMap(valid -> commit(keyed, valid, response -> stored((ResponseEntity<?>) response)));
-    }
-
     StoredResponse stored(ResponseEntity<?> response) {
         var headers = new HashMap<>(response.getHeaders().toSingleValueMap());
         if (!response.hasBody()) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.http.server.PathContainer;
 import org.springframework.util.Assert;
@@ -22,7 +21,6 @@ import org.springframework.web.util.pattern.PathPatternParser;
  * @param maxBody With saga.standalone, the largest body of a request with a key. Larger ones get 413.
  * @param transactions With application, a request runs its own transactions, as it does without a key. With request, the default, they join one transaction that also stores the response.
  * @param otherDataSources With transactions=application, the names of the DataSource beans besides the primary one. A key does not protect writes to them.
- * @param explicitSaves Deprecated: set saga.idempotency.transactions=application instead. Whether JPA flushes only in the transactions that the application begins.
  */
 @ConfigurationProperties("saga.idempotency")
 record RequestProperties(
@@ -30,8 +28,7 @@ record RequestProperties(
         @DefaultValue List<String> excludedPaths,
         @DefaultValue("10MB") DataSize maxBody,
         @Nullable Transactions transactions,
-        @DefaultValue List<String> otherDataSources,
-        @Nullable Boolean explicitSaves) {
+        @DefaultValue List<String> otherDataSources) {
 
     enum Transactions {
         REQUEST,
@@ -42,12 +39,6 @@ record RequestProperties(
         Assert.isTrue(
                 !maxBody.isNegative() && maxBody.toGigabytes() < 1,
                 "saga.idempotency.max-body must be at least 0 and below 1GB");
-    }
-
-    @Override
-    @DeprecatedConfigurationProperty(reason = "Set saga.idempotency.transactions=application instead.", since = "0.5.0")
-    public @Nullable Boolean explicitSaves() {
-        return explicitSaves;
     }
 
     boolean leavesTransactionsAlone() {

@@ -31,10 +31,7 @@ import org.springframework.web.servlet.DispatcherServlet;
  * any, but another request has taken over          rolled back   409          of the other
  * </pre>
  */
-record RequestTransaction(
-        KeyStore keys,
-        PlatformTransactionManager transactions,
-        @Nullable ExplicitSaves explicitSaves) implements Execution {
+record RequestTransaction(KeyStore keys, PlatformTransactionManager transactions) implements Execution {
 
     static final boolean HAS_HIBERNATE = ClassUtils.isPresent(
                     "org.hibernate.Session", RequestTransaction.class.getClassLoader())
@@ -48,14 +45,8 @@ record RequestTransaction(
         TransactionStatus effect = transactions.getTransaction(JoinedTransactions.ofRequest());
         try (var joined = new JoinedTransactions()) {
             // In an outer transaction, such as a test's, JPA also saves every change without a key.
-            ExplicitSaves saves = effect.isNewTransaction() ? explicitSaves : null;
-            if (saves != null) {
-                saves.applyTo(request);
-            }
-            JpaWrites writes =
-                    HAS_HIBERNATE && saves == null && effect.isNewTransaction() ? JpaWrites.watch(transactions) : null;
-            ControllerOutcome.register(
-                    request, effect, buffered, saves == null, entity -> writes != null && writes.hasSaved(entity));
+            JpaWrites writes = HAS_HIBERNATE && effect.isNewTransaction() ? JpaWrites.watch(transactions) : null;
+            ControllerOutcome.register(request, effect, buffered, entity -> writes != null && writes.hasSaved(entity));
             chain.doFilter(request, buffered);
             boolean undone =
                     effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;

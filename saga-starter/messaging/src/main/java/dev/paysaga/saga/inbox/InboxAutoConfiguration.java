@@ -1,7 +1,9 @@
 package dev.paysaga.saga.inbox;
 
+import dev.paysaga.saga.IntegrationProperties;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
+import dev.paysaga.saga.RemovedSettings;
 import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
@@ -29,7 +31,6 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
@@ -37,6 +38,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -99,12 +101,14 @@ public final class InboxAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(InfoContributor.class)
-    @ConditionalOnProperty("saga.admission.other-senders")
     static final class Info {
 
+        /** The small artifacts leave the application's endpoint alone. */
         @Bean
-        InfoContributor sagaSendersInfo(ObjectProvider<Senders> senders) {
-            return info -> senders.ifAvailable(rule -> info.withDetail("senders", rule.info()));
+        InfoContributor sagaSendersInfo(ObjectProvider<Senders> senders, Environment environment) {
+            return IntegrationProperties.isStandalone(environment)
+                    ? info -> {}
+                    : info -> senders.ifAvailable(rule -> info.withDetail("senders", rule.info()));
         }
     }
 
@@ -113,12 +117,13 @@ public final class InboxAutoConfiguration {
     static final class Processing {
 
         @Bean
-        Senders sagaSenders(EventCatalog catalog, AdmissionProperties admission, SagaDatabase database) {
-            return new Senders(
-                    catalog,
-                    admission,
-                    () -> Boolean.TRUE.equals(database.jdbc()
-                            .queryForObject("select predates_sender_check from relay_state", Boolean.class)));
+        Senders sagaSenders(EventCatalog catalog, AdmissionProperties admission, Environment environment) {
+            RemovedSettings.refuse(
+                    environment,
+                    "saga.admission.other-senders",
+                    "Records of other senders are always parked. List the ce_source of those that you admit in saga.admission.senders.",
+                    "park");
+            return new Senders(catalog, admission);
         }
 
         @Bean
@@ -161,13 +166,6 @@ public final class InboxAutoConfiguration {
         @Bean
         CommandExecutor sagaCommandExecutor(ObjectProvider<Participant<?>> participant, Outbox outbox) {
             return new CommandExecutor(Participants.of(participant), outbox);
-        }
-
-        /** For programs that inject the type of release 0.1.0. */
-        @Bean
-        @SuppressWarnings("deprecation")
-        Reactor<?> sagaReactor(InboxProcessor processor, CommandExecutor commands) {
-            return new Reactor<>(processor, commands);
         }
 
         @Bean

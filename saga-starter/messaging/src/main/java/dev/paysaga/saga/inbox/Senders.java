@@ -2,32 +2,25 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.wire.EventCatalog;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Checks that a record comes from {@linkplain EventCatalog#senderOf its topic's sender}. This catches mistakes: any producer can set the header. */
 public final class Senders {
 
     public enum Verdict {
-        /** It comes from the topic's sender or an admitted one, or there is no check. */
+        /** It comes from the topic's sender or an admitted one, or the topic has no declared sender. */
         ADMITTED,
-        /** It comes from another sender, and is applied because an earlier release created the database. */
-        TOLERATED,
         /** It comes from another sender, and must have no effect. */
         REFUSED
     }
 
     private final EventCatalog catalog;
     private final AdmissionProperties settings;
-    private final SingletonSupplier<Boolean> upgraded;
 
-    /** @param upgraded whether a release without this check created the database; asked once, when it matters */
-    Senders(EventCatalog catalog, AdmissionProperties settings, Supplier<Boolean> upgraded) {
+    Senders(EventCatalog catalog, AdmissionProperties settings) {
         this.catalog = catalog;
         this.settings = settings;
-        this.upgraded = SingletonSupplier.of(upgraded);
     }
 
     /** @param source the header {@code ce_source}; null if the record has none */
@@ -36,15 +29,7 @@ public final class Senders {
         boolean admitted = sender == null
                 || sender.equals(source)
                 || (source != null && settings.senders().contains(source));
-        return admitted ? Verdict.ADMITTED : forOthers();
-    }
-
-    private Verdict forOthers() {
-        return switch (settings.otherSenders()) {
-            case APPLY -> Verdict.ADMITTED;
-            case PARK -> Verdict.REFUSED;
-            case PARK_UNLESS_UPGRADED -> upgraded.obtain() ? Verdict.TOLERATED : Verdict.REFUSED;
-        };
+        return admitted ? Verdict.ADMITTED : Verdict.REFUSED;
     }
 
     /** Why a record of another sender is parked, and what to send instead. */
@@ -57,6 +42,6 @@ public final class Senders {
 
     /** For {@code /actuator/info}, where the command line reads it before it publishes. */
     Map<String, Object> info() {
-        return Map.of("admitted", settings.senders(), "othersRefused", forOthers() == Verdict.REFUSED);
+        return Map.of("admitted", settings.senders());
     }
 }

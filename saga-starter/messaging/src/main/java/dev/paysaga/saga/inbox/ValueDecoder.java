@@ -56,8 +56,7 @@ final class ValueDecoder {
     Result decode(String topic, Function<String, @Nullable String> header, byte @Nullable [] value) {
         String source = header.apply(CloudEventHeaders.SOURCE);
         String type = types.eventNamed(header.apply(CloudEventHeaders.TYPE), topic);
-        Senders.Verdict verdict = senders.check(topic, source);
-        if (verdict == Senders.Verdict.REFUSED) {
+        if (senders.check(topic, source) == Senders.Verdict.REFUSED) {
             return new Unusable(senders.explain(topic, source, requireNonNullElse(type, "")), false);
         }
         Result result = content(topic, type, header, value);
@@ -68,9 +67,7 @@ final class ValueDecoder {
                 ? unusable.reason()
                 : "the header " + SCHEMA_ID_HEADER + " is not supported: the producer must write the schema id into the"
                         + " value's five-byte prefix. Read without that header: " + unusable.reason();
-        return verdict == Senders.Verdict.ADMITTED
-                ? new Unusable(reason, unusable.blocksKey())
-                : new Unusable(reason + "; " + senders.explain(topic, source, requireNonNullElse(type, "")), false);
+        return new Unusable(reason, unusable.blocksKey());
     }
 
     /** @param type the catalog's event that the record's header names; null if it names none */

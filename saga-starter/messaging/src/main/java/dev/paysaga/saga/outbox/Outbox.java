@@ -42,13 +42,8 @@ public final class Outbox {
     /**
      * @param producer the service's name; part of every event id
      * @param currentTrace trace context of events whose cause had none
+     * @param traces supplies the trace context if neither the cause nor the thread has one, as in a job
      */
-    public Outbox(
-            String producer, JdbcOperations jdbc, EventCatalog catalog, ConfluentWire wire, CurrentTrace currentTrace) {
-        this(producer, jdbc, catalog, wire, currentTrace, Traces.OFF);
-    }
-
-    /** @param traces supplies the trace context if neither the cause nor the thread has one, as in a job */
     public Outbox(
             String producer,
             JdbcOperations jdbc,
@@ -80,20 +75,6 @@ public final class Outbox {
     /** As {@link #appendAll(List)}, for the events of one cause. */
     public void append(Announcement announcement) {
         appendAll(List.of(announcement));
-    }
-
-    /**
-     * As {@link #appendAll(List, RoundTrip)}, if a query finds a row when the round trip is sent. So a change and its events can
-     * share a round trip although the change may turn out to be impossible.
-     *
-     * @param query such as {@code select from orders where order_id = ?}
-     */
-    public void appendIf(String query, Object parameter, Announcement announcement, RoundTrip trip) {
-        requireTransaction();
-        List<Row> added = rows.of(List.of(announcement), trip);
-        if (!added.isEmpty()) {
-            trip.update(INSERT.sql() + "and exists (" + query + ")", INSERT.parameters(added, parameter));
-        }
     }
 
     OutboxRows.Encoded encode(SpecificRecord event) {

@@ -2,7 +2,6 @@ package dev.paysaga.saga.parking;
 
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.workorder.WorkOrder;
-import dev.paysaga.saga.workorder.WorkOrders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,23 +51,6 @@ public final class ParkedEvents {
         this.consumer = consumer;
         this.lot = lot;
         this.redrive = new Redrive(consumer, jdbc, transaction, processor, lot);
-    }
-
-    /**
-     * As the other constructor, with the former interface.
-     *
-     * @param workOrders not used: the parking lot has them
-     * @deprecated pass a {@link Reprocessor}
-     */
-    @Deprecated
-    public ParkedEvents(
-            String consumer,
-            JdbcOperations jdbc,
-            TransactionOperations transaction,
-            Rehandler rehandler,
-            ParkingLot lot,
-            WorkOrders workOrders) {
-        this(consumer, jdbc, transaction, rehandler, lot);
     }
 
     /** How a redrive or a skip ended. */

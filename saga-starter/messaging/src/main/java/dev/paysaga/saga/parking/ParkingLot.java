@@ -65,13 +65,6 @@ public final class ParkingLot {
         return queues.isEmpty() ? Pending.of(List.of()) : table.lockWaiting(queues, trip);
     }
 
-    /** @deprecated use {@link #lockWaiting(Collection, RoundTrip)} */
-    @Deprecated
-    public void lockWaiting(Collection<Queue> queues, Set<Queue> waiting, RoundTrip trip) {
-        Pending<List<Queue>> found = lockWaiting(queues, trip);
-        trip.afterwards(() -> waiting.addAll(found.get()));
-    }
-
     /**
      * Parks these events. One that waits already was delivered again, and stays as it is. Each event that could not be processed
      * opens a work order: about the aggregate that its key names, or else about the parked event itself. The number of statements

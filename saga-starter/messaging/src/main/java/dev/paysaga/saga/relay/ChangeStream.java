@@ -248,9 +248,8 @@ final class ChangeStream implements AutoCloseable {
 
         // Of the queue for messages, which wakes its reader when it has one. It is longer than the time between two
         // marks, because Debezium ends it with a busy loop.
-        long mostBetweenMarks = Math.max(
-                properties.quietInterval().toMillis(),
-                properties.watermarkInterval().toMillis());
+        long mostBetweenMarks =
+                Math.max(properties.quietInterval().toMillis(), RelayProperties.WATERMARK_INTERVAL.toMillis());
         settings.put("poll.interval.ms", Long.toString(mostBetweenMarks + 600));
         settings.put("max.batch.size", "1");
         settings.put("record.processing.threads", "1");

@@ -333,7 +333,7 @@ public final class OutboxRelay implements SmartLifecycle {
                     return;
                 }
             }
-            if (stream.awaitEnd(properties.watermarkInterval(), stopping)) {
+            if (stream.awaitEnd(RelayProperties.WATERMARK_INTERVAL, stopping)) {
                 break;
             }
         }

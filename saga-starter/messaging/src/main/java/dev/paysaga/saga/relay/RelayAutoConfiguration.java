@@ -21,8 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -53,9 +51,8 @@ import org.springframework.core.env.Environment;
 @Conditional(SagaSwitch.On.class)
 public final class RelayAutoConfiguration {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RelayAutoConfiguration.class);
-
-    private static final List<String> WITHOUT_EFFECT = List.of("saga.relay.poll-interval", "saga.relay.max-batch");
+    /** The lag at which the health of the relay becomes DOWN. */
+    private static final Duration ALARM_AFTER = Duration.ofSeconds(10);
 
     /** The service's driver properties besides those in its URL. */
     private static final String DRIVER_PROPERTIES = "spring.datasource.hikari.data-source-properties";
@@ -72,7 +69,6 @@ public final class RelayAutoConfiguration {
             ObjectProvider<MeterRegistry> meterRegistry,
             ObjectProvider<Traces> traces) {
         MinimumVersions.requireDriver();
-        warnOfSettingsWithoutEffect(environment);
         MeterRegistry meters = meterRegistry.getIfAvailable(SimpleMeterRegistry::new);
         RelayDatabase owner = owner(properties, connectionDetails(context), Binder.get(environment));
         // Migrations grant their rights to this role, so both read the same setting.
@@ -112,8 +108,8 @@ public final class RelayAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "relayHealthIndicator")
-    RelayHealth relayHealthIndicator(OutboxRelay relay, RelayProperties properties) {
-        return new RelayHealth(relay, properties);
+    RelayHealth relayHealthIndicator(OutboxRelay relay) {
+        return new RelayHealth(relay, ALARM_AFTER);
     }
 
     @Bean
@@ -162,15 +158,5 @@ public final class RelayAutoConfiguration {
                         .orElse(Map.of()));
         var schema = binder.bind("spring.datasource.hikari.schema", String.class);
         return schema.isBound() ? owner.in('"' + schema.get().replace("\"", "\"\"") + '"') : owner;
-    }
-
-    private static void warnOfSettingsWithoutEffect(Environment environment) {
-        Binder binder = Binder.get(environment);
-        List<String> set = WITHOUT_EFFECT.stream()
-                .filter(name -> binder.bind(name, String.class).isBound())
-                .toList();
-        if (!set.isEmpty()) {
-            LOG.warn("Remove these settings, they have no effect any more: {}", String.join(", ", set));
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.relay;
 
+import java.time.Duration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
@@ -10,17 +11,17 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 final class RelayHealth implements HealthIndicator {
 
     private final OutboxRelay relay;
-    private final RelayProperties properties;
+    private final Duration alarmAfter;
 
-    RelayHealth(OutboxRelay relay, RelayProperties properties) {
+    RelayHealth(OutboxRelay relay, Duration alarmAfter) {
         this.relay = relay;
-        this.properties = properties;
+        this.alarmAfter = alarmAfter;
     }
 
     @Override
     public Health health() {
         double lag = relay.lagSeconds();
-        boolean late = lag > properties.alarmAfter().toMillis() / 1000.0;
+        boolean late = lag > alarmAfter.toMillis() / 1000.0;
         RelayState state = relay.state();
         // The problem stays while the next attempt starts, and is cleared only when it succeeds.
         String problem = relay.problem();

@@ -188,7 +188,7 @@ final class RelayTerm {
         reachedOwnMark = true;
         quiet = !rowsCame;
         rowsCame = false;
-        Duration untilNextMark = properties.watermarkInterval();
+        Duration untilNextMark = RelayProperties.WATERMARK_INTERVAL;
         lag.provenUpTo(mark.nanos(), quiet ? untilNextMark.plus(properties.quietInterval()) : untilNextMark);
         if (mark.nanos() - backFilledAt > 0) {
             backFill.forgetSnapshot();

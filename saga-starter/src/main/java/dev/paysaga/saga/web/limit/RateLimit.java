@@ -1,24 +1,19 @@
 package dev.paysaga.saga.web.limit;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeMeter;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/**
- * A token bucket for each caller, in memory, as the generic cell rate algorithm (ITU-T I.371): of each bucket it stores only the
- * time when it will be full again. A library such as Bucket4j would store and lock more for each request.
- */
+/** A token bucket for each caller, in memory. */
 final class RateLimit {
 
-    /** Above this number, full buckets are removed: a missing bucket counts as full. */
-    private static final int PRUNE_ABOVE = 10_000;
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final ConcurrentMap<String, AtomicLong> fullAt = new ConcurrentHashMap<>();
-    private final long nanosPerRequest;
-    private final long capacityNanos;
-    private final LongSupplier nanoTime;
+    private final LoadingCache<String, Bucket> buckets;
 
     /**
      * @param perSecond how fast a bucket fills; more than 0
@@ -26,9 +21,16 @@ final class RateLimit {
      * @param nanoTime a monotonic clock, such as {@link System#nanoTime()}
      */
     RateLimit(double perSecond, int burst, LongSupplier nanoTime) {
-        this.nanosPerRequest = Math.max(1, Math.round(TimeUnit.SECONDS.toNanos(1) / perSecond));
-        this.capacityNanos = nanosPerRequest * Math.max(1, burst);
-        this.nanoTime = nanoTime;
+        var perToken = Duration.ofNanos(Math.max(1, Math.round(SECOND / perSecond)));
+        var clock = new Elapsed(nanoTime, nanoTime.getAsLong());
+        // A new bucket is full, so a bucket may expire only after it has had the time to fill.
+        buckets = Caffeine.newBuilder()
+                .ticker(clock::currentTimeNanos)
+                .expireAfterAccess(perToken.multipliedBy(burst).plusMinutes(1))
+                .build(caller -> Bucket.builder()
+                        .addLimit(limit -> limit.capacity(burst).refillGreedy(1, perToken))
+                        .withCustomTimePrecision(clock)
+                        .build());
     }
 
     /**
@@ -37,21 +39,20 @@ final class RateLimit {
      * @return 0 if the bucket had one, otherwise the seconds until it has one again, rounded up
      */
     long secondsToWait(String caller) {
-        long now = nanoTime.getAsLong();
-        if (fullAt.size() > PRUNE_ABOVE) {
-            fullAt.values().removeIf(full -> full.get() - now <= 0);
+        return Math.ceilDiv(buckets.get(caller).tryConsumeAndReturnRemaining(1).getNanosToWaitForRefill(), SECOND);
+    }
+
+    /** Starts at zero, because Bucket4j stops refilling when its clock overflows. */
+    private record Elapsed(LongSupplier nanoTime, long start) implements TimeMeter {
+
+        @Override
+        public long currentTimeNanos() {
+            return nanoTime.getAsLong() - start;
         }
-        AtomicLong bucket = fullAt.computeIfAbsent(caller, any -> new AtomicLong(now));
-        while (true) {
-            long full = bucket.get();
-            long after = (full - now > 0 ? full : now) + nanosPerRequest;
-            long over = after - now - capacityNanos;
-            if (over > 0) {
-                return Math.ceilDiv(over, TimeUnit.SECONDS.toNanos(1));
-            }
-            if (bucket.compareAndSet(full, after)) {
-                return 0;
-            }
+
+        @Override
+        public boolean isWallClockBased() {
+            return false;
         }
     }
 }

@@ -10,10 +10,8 @@ import dev.paysaga.saga.web.Problem;
 import dev.paysaga.testkit.PostgresServer;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +27,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Two routes that book a number. Their groups take those below 100, and those from 1,000 are refused after their insert. */
+/** A route that books a number. Its groups take those below 100, and those from 1,000 are refused after their insert. */
 final class SharedCommitIT {
 
     private static final String INSERT = "insert into bookings values ('acme', ?)";
@@ -56,10 +54,10 @@ final class SharedCommitIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"submitted, 5, group", "submitted, 500, alone", "read, 5, group", "read, 500, alone"})
-    void a_request_has_one_effect_and_its_response_is_replayed(String route, int number, String by) throws Exception {
-        HttpResponse<String> first = post(route, number);
-        HttpResponse<String> again = post(route, number);
+    @CsvSource({"5, group", "500, alone"})
+    void a_request_has_one_effect_and_its_response_is_replayed(int number, String by) throws Exception {
+        HttpResponse<String> first = post(number);
+        HttpResponse<String> again = post(number);
 
         assertThat(List.of(first, again)).allSatisfy(response -> {
             assertThat(response.statusCode()).isEqualTo(201);
@@ -68,13 +66,13 @@ final class SharedCommitIT {
             assertThat(response.headers().allValues("Location")).containsExactly("/shop/v1/bookings/" + number);
         });
         assertThat(List.of(first, again)).map(SharedCommitIT::replayed).containsExactly(false, true);
-        assertThat(post(route, number + 1).statusCode()).isEqualTo(422);
+        assertThat(post(number + 1).statusCode()).isEqualTo(422);
         assertThat(till.bookings()).isOne();
     }
 
     @Test
     void a_refusal_is_stored_without_its_effect() throws Exception {
-        List<HttpResponse<String>> responses = List.of(post("submitted", 1_000), post("submitted", 1_000));
+        List<HttpResponse<String>> responses = List.of(post(1_000), post(1_000));
 
         assertThat(responses).map(HttpResponse::statusCode).containsOnly(409);
         assertThat(responses).map(SharedCommitIT::replayed).containsExactly(false, true);
@@ -83,21 +81,21 @@ final class SharedCommitIT {
 
     @Test
     void an_invalid_request_leaves_its_key_free() throws Exception {
-        assertThat(post("submitted", 0).statusCode()).isEqualTo(400);
-        assertThat(post("submitted", 5).statusCode()).isEqualTo(201);
+        assertThat(post(0).statusCode()).isEqualTo(400);
+        assertThat(post(5).statusCode()).isEqualTo(201);
     }
 
     @Test
     void a_known_key_takes_precedence_over_the_validation_of_the_controller() throws Exception {
-        HttpResponse<String> first = post("submitted", 5);
+        HttpResponse<String> first = post(5);
         till.bean(Routes.class).minimum = 10;
 
-        assertThat(post("submitted", 5).body()).isEqualTo(first.body());
-        assertThat(post("submitted", 6).statusCode()).isEqualTo(422);
+        assertThat(post(5).body()).isEqualTo(first.body());
+        assertThat(post(6).statusCode()).isEqualTo(422);
     }
 
-    private static HttpResponse<String> post(String route, int number) throws Exception {
-        return till.send(till.post("/shop/v1/" + route, String.valueOf(number)).header("Idempotency-Key", "k"));
+    private static HttpResponse<String> post(int number) throws Exception {
+        return till.send(till.post("/shop/v1/submitted", String.valueOf(number)).header("Idempotency-Key", "k"));
     }
 
     private static boolean replayed(HttpResponse<String> response) {
@@ -109,7 +107,7 @@ final class SharedCommitIT {
     }
 
     @RestController
-    @Import({Submitted.class, Read.class})
+    @Import(Submitted.class)
     static class Routes {
 
         private final Submitted groups;
@@ -132,8 +130,7 @@ final class SharedCommitIT {
                     () -> alone(number));
         }
 
-        @PostMapping("/v1/read")
-        ResponseEntity<List<String>> alone(@RequestBody int number) {
+        private ResponseEntity<List<String>> alone(int number) {
             jdbc.sql(INSERT).param(number).update();
             if (number >= 1_000) {
                 throw Problem.of(HttpStatus.CONFLICT, "out-of-stock", "None is left.");
@@ -158,39 +155,6 @@ final class SharedCommitIT {
         public List<Integer> write(List<Integer> admitted, Instant now, RoundTrip trip) {
             admitted.forEach(number -> trip.update(INSERT, number));
             return admitted;
-        }
-    }
-
-    /** As written for release 0.7.0. */
-    @SuppressWarnings("deprecation")
-    static class Read implements GroupedPost<Read.Request> {
-
-        record Request(int number, URI location) {}
-
-        @Override
-        public String path() {
-            return "/v1/read";
-        }
-
-        @Override
-        public Optional<Request> read(byte[] body) {
-            int number = Integer.parseInt(new String(body, StandardCharsets.UTF_8));
-            return Optional.of(new Request(number, location(number)));
-        }
-
-        @Override
-        public Pending<Predicate<Request>> admit(List<Request> group, RoundTrip trip) {
-            return () -> request -> request.number < 100;
-        }
-
-        @Override
-        public void write(List<Request> admitted, RoundTrip trip) {
-            admitted.forEach(request -> trip.update(INSERT, request.number));
-        }
-
-        @Override
-        public Response respond(Request request, Instant now) {
-            return new Response(201, request.location, "[\"group\"]".getBytes(StandardCharsets.UTF_8));
         }
     }
 }

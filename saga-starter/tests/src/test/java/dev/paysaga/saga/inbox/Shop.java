@@ -31,8 +31,8 @@ final class Shop implements AutoCloseable {
 
     static final String CONSUMER = "tally";
 
-    private static final AdmissionProperties ADMISSION = new AdmissionProperties(
-            AdmissionProperties.OtherSenders.APPLY, List.of(), AdmissionProperties.UnknownTypes.PARK);
+    private static final AdmissionProperties ADMISSION =
+            new AdmissionProperties(List.of(), AdmissionProperties.UnknownTypes.PARK);
 
     final CountedStatements database;
     final JdbcTemplate jdbc;
@@ -60,7 +60,7 @@ final class Shop implements AutoCloseable {
         this.transaction = new TransactionTemplate(new JdbcTransactionManager(this.database));
         this.workOrders = new WorkOrders(jdbc);
         var catalog = new Counters();
-        var outbox = new Outbox(CONSUMER, jdbc, catalog, wire, () -> null);
+        var outbox = new Outbox(CONSUMER, jdbc, catalog, wire, () -> null, Traces.OFF);
         var lot = new ParkingLot(CONSUMER, jdbc, workOrders, outbox, announcer);
         this.processor = new InboxProcessor(
                 CONSUMER,
@@ -70,12 +70,7 @@ final class Shop implements AutoCloseable {
                         CONSUMER,
                         catalog,
                         new ValueDecoder(
-                                wire,
-                                catalog,
-                                new Senders(catalog, ADMISSION, () -> false),
-                                ADMISSION.unknownTypes(),
-                                null,
-                                null)),
+                                wire, catalog, new Senders(catalog, ADMISSION), ADMISSION.unknownTypes(), null, null)),
                 jdbc,
                 transaction,
                 lot,

@@ -3,7 +3,6 @@ package dev.paysaga.saga.inbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paysaga.saga.inbox.AdmissionProperties.OtherSenders;
 import dev.paysaga.saga.inbox.AdmissionProperties.UnknownTypes;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventCatalog;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,26 +28,19 @@ class ValueDecoderTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            APPLY,                false, /other,    valid,    applied
-            APPLY,                false, /other,    broken,   blocks its key
-            PARK,                 true,  /owner,    valid,    applied
-            PARK,                 true,  /admitted, valid,    applied
-            PARK,                 true,  /admitted, broken,   blocks its key
-            PARK,                 true,  /other,    valid,    parked alone
-            PARK,                 false, ,          valid,    parked alone
-            PARK,                 false, ,          broken,   parked alone
-            PARK_UNLESS_UPGRADED, false, /other,    valid,    parked alone
-            PARK_UNLESS_UPGRADED, true,  /other,    valid,    applied
-            PARK_UNLESS_UPGRADED, true,  ,          valid,    applied
-            PARK_UNLESS_UPGRADED, true,  ,          broken,   parked alone
-            PARK_UNLESS_UPGRADED, true,  /owner,    broken,   blocks its key
+            /owner,    valid,  applied
+            /owner,    broken, blocks its key
+            /admitted, valid,  applied
+            /admitted, broken, blocks its key
+            /other,    valid,  parked alone
+            /other,    broken, parked alone
+            ,          valid,  parked alone
+            ,          broken, parked alone
             """)
-    void the_sender_decides_what_becomes_of_a_record(
-            OtherSenders others, boolean upgraded, @Nullable String source, String value, String expected)
+    void the_sender_decides_what_becomes_of_a_record(@Nullable String source, String value, String expected)
             throws Exception {
         assertThat(outcome(
-                        new AdmissionProperties(others, List.of("/admitted"), UnknownTypes.PARK),
-                        upgraded,
+                        new AdmissionProperties(List.of("/admitted"), UnknownTypes.PARK),
                         source == null ? Map.of() : Map.of("ce_source", source),
                         value))
                 .isEqualTo(expected);
@@ -64,19 +57,27 @@ class ValueDecoderTest {
             """)
     void an_unknown_type_is_ignored_unless_it_may_be_a_known_one(
             UnknownTypes unknown, String type, String value, String expected) throws Exception {
-        var settings = new AdmissionProperties(OtherSenders.APPLY, List.of(), unknown);
+        var settings = new AdmissionProperties(List.of(), unknown);
 
-        assertThat(outcome(settings, false, Map.of("ce_type", type), value)).isEqualTo(expected);
-        assertThat(outcome(settings, false, Map.of("ce_type", type), value))
+        assertThat(outcome(settings, Map.of("ce_type", type, "ce_source", "/owner"), value))
+                .isEqualTo(expected);
+        assertThat(outcome(settings, Map.of("ce_type", type, "ce_source", "/owner"), value))
                 .as("with the cached schema")
                 .isEqualTo(expected);
     }
 
-    private String outcome(AdmissionProperties settings, boolean upgraded, Map<String, String> headers, String value)
-            throws Exception {
+    @Test
+    void a_topic_without_a_declared_sender_admits_every_record() {
+        var senders = new Senders(new Counters(), new AdmissionProperties(List.of(), UnknownTypes.PARK));
+
+        assertThat(senders.check(Counters.BUMPS, "/other")).isEqualTo(Senders.Verdict.ADMITTED);
+        assertThat(senders.check(Counters.BUMPS, null)).isEqualTo(Senders.Verdict.ADMITTED);
+    }
+
+    private String outcome(AdmissionProperties settings, Map<String, String> headers, String value) throws Exception {
         var catalog = new OwnedCounters();
-        var decoder = new ValueDecoder(
-                wire, catalog, new Senders(catalog, settings, () -> upgraded), settings.unknownTypes(), null, null);
+        var decoder =
+                new ValueDecoder(wire, catalog, new Senders(catalog, settings), settings.unknownTypes(), null, null);
         return switch (decoder.decode(Counters.BUMPS, headers::get, bytes(value))) {
             case ValueDecoder.Event event -> event.body() instanceof Bumped ? "applied" : "ignored";
             case ValueDecoder.Unusable unusable -> unusable.blocksKey() ? "blocks its key" : "parked alone";

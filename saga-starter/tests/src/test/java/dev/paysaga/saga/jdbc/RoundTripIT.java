@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.paysaga.testkit.PostgresServer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DuplicateKeyException;
@@ -119,20 +118,6 @@ final class RoundTripIT {
 
             assertThat(read).isEqualTo(List.of(i));
         }
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void programs_of_release_0_2_0_still_commit_all_or_nothing() {
-        var released = new TransactionTemplate(RoundTripTransactions.like(transaction.getTransactionManager()));
-        Consumer<Integer> insert = expected -> released.executeWithoutResult(status -> {
-            trip.updateAll(expected, "shelves exist", "insert into shelves values ('tea', 1)");
-            trip.sendWithCommit();
-        });
-
-        assertThatThrownBy(() -> insert.accept(2)).isInstanceOf(RoundTrip.RowsAreMissing.class);
-        insert.accept(1);
-        assertThat(rows()).isOne();
     }
 
     @Test

@@ -44,7 +44,7 @@ final class OutboxIT {
                 .migrate();
         jdbc = JdbcClient.create(dataSource);
         transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
-        outbox = new Outbox("test", new JdbcTemplate(dataSource), new Things(), wire, () -> null);
+        outbox = new Outbox("test", new JdbcTemplate(dataSource), new Things(), wire, () -> null, Traces.OFF);
     }
 
     @Test
@@ -89,7 +89,7 @@ final class OutboxIT {
 
     @Test
     void an_announcement_without_a_trace_joins_the_current_one() {
-        var traced = new Outbox("test", new JdbcTemplate(dataSource()), new Things(), wire, () -> TRACE);
+        var traced = new Outbox("test", new JdbcTemplate(dataSource()), new Things(), wire, () -> TRACE, Traces.OFF);
         transaction.executeWithoutResult(status -> traced.append(announcement("a")));
         assertThat(jdbc.sql("select headers ->> 'traceparent' from outbox")
                         .query(String.class)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.outbox.Things;
+import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.saga.workorder.WorkOrders;
 import dev.paysaga.testkit.PostgresDatabase;
@@ -28,7 +29,7 @@ final class RestorationIT {
             var jdbc = new JdbcTemplate(connection);
             var catalog = new Things();
             ConfluentWire wire = LostThings.wire();
-            var outbox = new Outbox(LostThings.SERVICE, jdbc, catalog, wire, () -> null);
+            var outbox = new Outbox(LostThings.SERVICE, jdbc, catalog, wire, () -> null, Traces.OFF);
             var announcer =
                     new WorkOrderAnnouncer(LostThings.SERVICE, new WorkOrders(jdbc), catalog.operations(), outbox);
 

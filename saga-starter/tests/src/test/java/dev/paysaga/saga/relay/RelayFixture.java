@@ -88,16 +88,7 @@ final class RelayFixture implements AutoCloseable {
     OutboxRelay newRelay(String url, MeterRegistry meters, List<String> produces) {
         Map<String, Object> kafka = Map.of("bootstrap.servers", broker.bootstrapServers());
         var properties = new RelayProperties(
-                true,
-                database.relayUsername(),
-                database.relayPassword(),
-                database.name(),
-                Duration.ofMillis(10),
-                1,
-                Duration.ofMillis(500),
-                Duration.ofSeconds(10),
-                streamTimeout,
-                null);
+                true, database.relayUsername(), database.relayPassword(), database.name(), streamTimeout, null);
         var relayDatabase = relayDatabase(url, database.relayUsername(), database.relayPassword());
         var relay = new OutboxRelay(
                 relayDatabase,
@@ -132,10 +123,8 @@ final class RelayFixture implements AutoCloseable {
 
     /** The reason that health reports as soon as the relay lags at all. */
     static String reason(OutboxRelay relay) {
-        var properties =
-                new RelayProperties(true, "any", "", "any", Duration.ZERO, 1, Duration.ofMillis(500), Duration.ZERO);
         return String.valueOf(
-                new RelayHealth(relay, properties).health().getDetails().get("reason"));
+                new RelayHealth(relay, Duration.ZERO).health().getDetails().get("reason"));
     }
 
     /** Commits this many rows for one key in one transaction. */

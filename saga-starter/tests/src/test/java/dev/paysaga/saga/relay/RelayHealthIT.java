@@ -45,9 +45,7 @@ final class RelayHealthIT {
     private static RelayHealth broken(RelayFixture outbox) {
         OutboxRelay relay = outbox.newRelay(outbox.database.url(), new BrokenMeters(), List.of());
         relay.start();
-        var properties = new RelayProperties(
-                true, "any", "", "any", Duration.ZERO, 1, Duration.ofMillis(500), Duration.ofMinutes(10));
-        return new RelayHealth(relay, properties);
+        return new RelayHealth(relay, Duration.ofMinutes(10));
     }
 
     /** Its counter of rows sent by query fails like a missing class. */

@@ -51,9 +51,7 @@ final class RelayOutageIT {
     void kafka_restarted_in_mid_flow_loses_nothing_and_health_reports_it() {
         try (var outbox = new RelayFixture(server, broker)) {
             OutboxRelay relay = outbox.startLeader();
-            var properties = new RelayProperties(
-                    true, "any", "", "any", Duration.ZERO, 1, Duration.ofMillis(500), Duration.ofSeconds(2));
-            var health = new RelayHealth(relay, properties);
+            var health = new RelayHealth(relay, Duration.ofSeconds(2));
             soon().until(() -> health.health().getStatus().equals(Status.UP));
             try (Load load = Load.on(outbox, 2_000)) {
                 load.awaitWritten(300);
