@@ -88,7 +88,7 @@
 <div class="card"><h3>${option.label()}</h3><p>This action is available when the refunds can be shown.</p></div>
 @else
 !{var form = page.form(option);}
-<form class="card" method="post" action="${frame.root()}/work-orders/${page.service()}/${order.id().toString()}${option.movesMoney() ? "/review" : option.input().choosesRefund() ? "/choice" : ""}">
+<form class="card" method="post" action="${frame.root()}/work-orders/${page.service()}/${order.id().toString()}">
 <h3>${option.label()}</h3>
 @if(option.action().equals(text.recommended()))<p><span class="state good">Recommended</span></p>@endif
 <p>${option.effect(option.input() == Input.DEBT && severalDebts ? "the amount that you choose" : order.stake())}</p>

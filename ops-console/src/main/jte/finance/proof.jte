@@ -14,8 +14,8 @@
 @if(page.sources().isEmpty())
 <div class="note warn" role="status"><p><strong>No statements to compare.</strong> <a href="${frame.root()}/finance/sources">Create a source</a> for each bank and provider account, then import its statements.</p></div>
 @else
-@if(page.passes() && page.undecided() > 0)
-<div class="note warn" role="status"><p><strong>The balances agree, but the ledger lacks ${Text.count(page.undecided(), "statement line")}.</strong> ${page.date() == null ? "Nothing is in suspense or overdue." : "Decide them under Open items to close this period."}</p></div>
+@if(page.passes() && page.undecidedLines() > 0)
+<div class="note warn" role="status"><p><strong>The balances agree, but the ledger lacks ${Text.count(page.undecidedLines(), "statement line")}.</strong> ${page.date() == null ? "Nothing is in suspense or overdue." : "Decide them under Open items to close this period."}</p></div>
 @elseif(page.passes() && (page.unmatchedLines() > 0 || !page.proven()))
 <div class="note good" role="status"><p><strong>Cash is proven.</strong> Every source agrees with the ledger. What was open has settled since, or is pending at the provider.</p></div>
 @elseif(page.proven())
@@ -26,8 +26,8 @@
 @if(page.date() != null)
 <p>@if(page.dateFinal())<span class="state good">Final</span> Every source's statements reach the end of this day. Later decisions do not change its figures.@else<span class="state warn">Not final</span> This proof can change until the day is over, and every source's statements reach its end and add up.@endif</p>
 @endif
-@if(page.undecided() > 0)
-<h2>${Text.count(page.undecided(), "unmatched line")}</h2>
+@if(page.undecidedLines() > 0)
+<h2>${Text.count(page.undecidedLines(), "unmatched line")}</h2>
 <ul>
 @for(var sums : page.currencies())
 @for(var item : sums.openItems().stream().filter(ProofItem.OpenItem::needsDecision).limit(10).toList())

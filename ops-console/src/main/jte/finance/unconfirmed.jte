@@ -11,7 +11,7 @@
 <div hx-get="${frame.root()}/finance/lines/${order.aggregateId().toString()}" hx-trigger="load" hx-select="#line"></div>
 @template.finance.candidates(frame = frame, order = order, line = page.line())
 <h2>None of these</h2>
-<form id="other-money" class="card" method="post" action="${frame.root()}${address}/review">
+<form id="other-money" class="card" method="post" action="${frame.root()}${address}">
 @template.part.formFields(frame = frame)
 <input type="hidden" name="key" value="${frame.newKey()}">
 <input type="hidden" name="action" value="${form.action()}">

@@ -188,37 +188,44 @@ public final class EndpointService {
 
     /** Makes a new secret. The present ones sign beside it for so long. */
     public void rotateSecret(String merchantId, String name, Duration oldValidFor, String actor) {
-        Endpoint endpoint = lock(merchantId, name);
-        boolean keepsOld = oldValidFor.isPositive();
-        if (keepsOld && secrets.of(endpoint.endpointId()).size() >= MOST_SECRETS) {
-            throw Problem.of(
-                    HttpStatus.CONFLICT,
-                    "too-many-secrets",
-                    "There are " + MOST_SECRETS + " secrets already. Wait until one has expired, or let all old ones"
-                            + " expire at once with PT0S.");
-        }
-        secrets.rotate(endpoint.endpointId(), oldValidFor);
-        endpoints.log(endpoint.endpointId(), actor, "secret rotated");
+        transaction.executeWithoutResult(status -> {
+            Endpoint endpoint = lock(merchantId, name);
+            boolean keepsOld = oldValidFor.isPositive();
+            if (keepsOld && secrets.of(endpoint.endpointId()).size() >= MOST_SECRETS) {
+                throw Problem.of(
+                        HttpStatus.CONFLICT,
+                        "too-many-secrets",
+                        "There are " + MOST_SECRETS
+                                + " secrets already. Wait until one has expired, or let all old ones"
+                                + " expire at once with PT0S.");
+            }
+            secrets.rotate(endpoint.endpointId(), oldValidFor);
+            endpoints.log(endpoint.endpointId(), actor, "secret rotated");
+        });
     }
 
     public Endpoint enable(String merchantId, String name, String actor) {
-        Endpoint endpoint = lock(merchantId, name);
-        if (!endpoint.isEnabled()) {
-            endpoints.enable(endpoint.endpointId());
-            endpoints.log(endpoint.endpointId(), actor, "enabled");
-        }
-        return get(merchantId, name);
+        return Objects.requireNonNull(transaction.execute(status -> {
+            Endpoint endpoint = lock(merchantId, name);
+            if (!endpoint.isEnabled()) {
+                endpoints.enable(endpoint.endpointId());
+                endpoints.log(endpoint.endpointId(), actor, "enabled");
+            }
+            return get(merchantId, name);
+        }));
     }
 
     /** Ends all sending. What waits, and what comes, is held until it is recovered. */
     public Endpoint disable(String merchantId, String name, String actor) {
-        Endpoint endpoint = lock(merchantId, name);
-        if (endpoint.isEnabled()) {
-            endpoints.disable(endpoint.endpointId(), EndpointStore.BY_REQUEST);
-            deliveries.hold(endpoint.endpointId());
-            endpoints.log(endpoint.endpointId(), actor, "disabled");
-        }
-        return get(merchantId, name);
+        return Objects.requireNonNull(transaction.execute(status -> {
+            Endpoint endpoint = lock(merchantId, name);
+            if (endpoint.isEnabled()) {
+                endpoints.disable(endpoint.endpointId(), EndpointStore.BY_REQUEST);
+                deliveries.hold(endpoint.endpointId());
+                endpoints.log(endpoint.endpointId(), actor, "disabled");
+            }
+            return get(merchantId, name);
+        }));
     }
 
     /** Sends {@code webhook.ping} now, once, also to a disabled endpoint. */

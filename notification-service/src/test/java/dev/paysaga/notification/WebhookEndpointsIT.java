@@ -1,6 +1,7 @@
 package dev.paysaga.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.standardwebhooks.Webhook;
 import dev.paysaga.notification.client.Receiver;
@@ -27,6 +28,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.dao.DataAccessException;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
@@ -60,6 +62,30 @@ class WebhookEndpointsIT extends NotificationTestBase {
     @BeforeEach
     void connect() {
         http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rotateSecret", "enable", "disable"})
+    void a_change_outside_a_request_is_undone_if_it_cannot_be_recorded(
+            String change, @Autowired EndpointService endpoints, @Autowired SecretStore secrets) {
+        put("shop", URL).expectStatus().isOk();
+        if (change.equals("enable")) {
+            endpoints.disable(merchant, "shop", "job");
+        }
+        var before = endpoints.get(merchant, "shop");
+        String unstorable = "job\0";
+
+        assertThatThrownBy(() -> {
+                    switch (change) {
+                        case "enable" -> endpoints.enable(merchant, "shop", unstorable);
+                        case "disable" -> endpoints.disable(merchant, "shop", unstorable);
+                        default -> endpoints.rotateSecret(merchant, "shop", Duration.ofHours(1), unstorable);
+                    }
+                })
+                .isInstanceOf(DataAccessException.class);
+
+        assertThat(endpoints.get(merchant, "shop")).isEqualTo(before);
+        assertThat(secrets.of(before.endpointId())).hasSize(1);
     }
 
     @Test

@@ -30,20 +30,17 @@ public record OrderProperties(
      * @param unconfirmed How long an order can wait for its confirmation; then it is canceled.
      * @param unanswered How long a confirmed, canceling or refunding order can wait for a response; then a work order is opened.
      * @param poll How often to look for overdue orders.
-     * @param batch Maximum number of overdue orders handled in one transaction.
      * @param card The deadlines of card orders.
      */
     public record Deadlines(
             @DefaultValue("60s") Duration unconfirmed,
             @DefaultValue("5m") Duration unanswered,
             @DefaultValue("1s") Duration poll,
-            @DefaultValue("200") int batch,
             @DefaultValue Card card) {
 
         public Deadlines {
-            if (!unconfirmed.isPositive() || !unanswered.isPositive() || !poll.isPositive() || batch < 1) {
-                throw new IllegalArgumentException(
-                        "order.deadlines.*: durations must be positive, and a batch has at least one order");
+            if (!unconfirmed.isPositive() || !unanswered.isPositive() || !poll.isPositive()) {
+                throw new IllegalArgumentException("order.deadlines.*: durations must be positive");
             }
         }
     }

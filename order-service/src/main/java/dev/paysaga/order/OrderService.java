@@ -41,6 +41,8 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 public final class OrderService {
 
+    private static final int OVERDUE_BATCH = 200;
+
     /** Part of event ids: never changes. */
     static final String SERVICE = "order";
 
@@ -53,7 +55,6 @@ public final class OrderService {
     private final OrderWriter writer;
     private final OrderWorkOrders workOrders;
     private final Deadlines deadlines;
-    private final int batch;
 
     OrderService(
             TransactionOperations transaction,
@@ -62,8 +63,7 @@ public final class OrderService {
             WorkOrderStore workOrderStore,
             OrderWriter writer,
             OrderWorkOrders workOrders,
-            Deadlines deadlines,
-            OrderProperties properties) {
+            Deadlines deadlines) {
         this.transaction = transaction;
         this.store = store;
         this.deadlineStore = deadlineStore;
@@ -71,7 +71,6 @@ public final class OrderService {
         this.writer = writer;
         this.workOrders = workOrders;
         this.deadlines = deadlines;
-        this.batch = properties.deadlines().batch();
     }
 
     /** Records that the reference of the stored order with these terms was paid in another way. */
@@ -132,9 +131,9 @@ public final class OrderService {
             return false;
         }
         return Boolean.TRUE.equals(transaction.execute(status -> {
-            LockedOrders orders = deadlineStore.lockOverdue(states, cards, delivery.behind(), batch);
+            LockedOrders orders = deadlineStore.lockOverdue(states, cards, delivery.behind(), OVERDUE_BATCH);
             deadlineStore.remove(writer.decide(orders, this::recordOverdue));
-            return orders.all().size() == batch;
+            return orders.all().size() == OVERDUE_BATCH;
         }));
     }
 

@@ -130,7 +130,15 @@ final class CardPaymentMutants {
                                         shown,
                                         r -> r.status() == PENDING
                                                 ? new Snapshot.Refund(
-                                                        r.id(), r.callId(), r.amount(), SUCCEEDED, null, null, null)
+                                                        r.id(),
+                                                        r.callId(),
+                                                        r.amount(),
+                                                        SUCCEEDED,
+                                                        null,
+                                                        null,
+                                                        null,
+                                                        null,
+                                                        null)
                                                 : r),
                                 payment,
                                 accounts)),
@@ -194,7 +202,7 @@ final class CardPaymentMutants {
                                 refunds(
                                         shown,
                                         r -> new Snapshot.Refund(
-                                                r.id(), null, r.amount(), r.status(), null, null, null)),
+                                                r.id(), null, r.amount(), r.status(), null, null, null, null, null)),
                                 payment,
                                 accounts)),
                 dropping(

@@ -131,7 +131,8 @@ final class CheckoutMutants {
                     @Override
                     ProviderCall request(CardCall call, Payment payment) {
                         return call.kind() == CardCall.Kind.START
-                                ? new ProviderCall.Start(call.id(), ORDER, PRICE, EUR, "", "", true, null, null)
+                                ? new ProviderCall.Start(
+                                        call.id(), ORDER, PRICE, EUR, "", "", true, null, null, null, null, null)
                                 : super.request(call, payment);
                     }
                 }),

@@ -128,7 +128,15 @@ final class PayerMutants {
                                         shown,
                                         r -> SampleData.LOST_REFUND.equals(r.refundNo())
                                                 ? new Snapshot.Refund(
-                                                        r.id(), null, r.amount(), r.status(), null, null, null)
+                                                        r.id(),
+                                                        null,
+                                                        r.amount(),
+                                                        r.status(),
+                                                        null,
+                                                        null,
+                                                        null,
+                                                        null,
+                                                        null)
                                                 : r),
                                 payment,
                                 accounts)),

@@ -30,17 +30,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param firstRetry pause after the first unknown outcome or failed inquiry; it then doubles
  * @param longestRetry longest pause between retries
  * @param payerPoll how often to inquire while the payer can pay; less often about an old page whose order has timeoutSeconds
- * @param idlePoll how often to inquire about authorizations, pending refunds, and open reviews and disputes. For a
- *     processing payment, the pause grows with its age from this to four times this
- * @param changes how often to list the provider's changes, which replace lost callbacks
  * @param keyLifetime how long an idempotency key is used; at most 23h, because Stripe keeps it for 24h
- * @param refundUnknown how long after its first send a refund without an outcome gets a work order; longer than key-lifetime
  * @param debitRefundDelay how long after its success the delayed payment of a canceled order is refunded, because a debit can still
  *     bounce. The default is 11d in live mode, which covers 7 business days, and otherwise 5s
  * @param holdOverdue how old a card authorization must be to get a work order
- * @param oldSecret how long the previous webhook secret stays valid
- * @param reviews whether to publish the provider's fraud reviews. Replicas of 0.3.0 park these events, so the default is false for a
- *     database that had provider accounts in that release, and true for all others
  * @param closedAccounts the ids of provider accounts that no longer exist at the provider. Staff can decide their debts without an inquiry
  */
 @ConfigurationProperties("account.cards")
@@ -54,15 +47,13 @@ public record CardProperties(
         @DefaultValue("1s") Duration firstRetry,
         @DefaultValue("5m") Duration longestRetry,
         @DefaultValue("1m") Duration payerPoll,
-        @DefaultValue("6h") Duration idlePoll,
-        @DefaultValue("15m") Duration changes,
         @DefaultValue("23h") Duration keyLifetime,
-        @DefaultValue("24h") Duration refundUnknown,
         Duration debitRefundDelay,
         @DefaultValue("31d") Duration holdOverdue,
-        @DefaultValue("24h") Duration oldSecret,
-        @Nullable Boolean reviews,
         @DefaultValue List<UUID> closedAccounts) {
+
+    /** How often to inquire about authorizations, pending refunds, and open reviews and disputes. */
+    private static final Duration IDLE_POLL = Duration.ofHours(6);
 
     /** Reaches any sensible longest-retry without an overflow. */
     private static final int MOST_DOUBLINGS = 20;
@@ -90,12 +81,9 @@ public record CardProperties(
                 firstRetry.isPositive() && firstRetry.compareTo(longestRetry) <= 0,
                 "first-retry must be above 0 and at most longest-retry");
         require(payerPoll.isPositive(), "payer-poll must be above 0");
-        require(idlePoll.isPositive(), "idle-poll must be above 0");
-        require(changes.isPositive(), "changes must be above 0");
         require(
                 keyLifetime.isPositive() && keyLifetime.compareTo(Duration.ofHours(23)) <= 0,
                 "key-lifetime must be above 0 and at most 23h");
-        require(refundUnknown.compareTo(keyLifetime) > 0, "refund-unknown must be longer than key-lifetime");
     }
 
     /** The pause before a payment's next turn, without jitter; null if it needs none. */
@@ -104,10 +92,10 @@ public record CardProperties(
             case PROVIDER ->
                 CardCalls.postponedUntil(payment, now)
                         .map(until -> within(Duration.between(now, until), firstRetry))
-                        .orElseGet(() -> backOff(retries, CardWait.awaitsOperator(payment) ? idlePoll : longestRetry));
-            case PAYER -> new PagePolling(payerPoll, changes).pause(payment.requireCard(), now);
+                        .orElseGet(() -> backOff(retries, CardWait.awaitsOperator(payment) ? IDLE_POLL : longestRetry));
+            case PAYER -> new PagePolling(payerPoll, ProviderChanges.INTERVAL).pause(payment.requireCard(), now);
             case DECISION -> processingPause(payment.requireCard().processingSince(), now);
-            case IDLE -> idlePoll;
+            case IDLE -> IDLE_POLL;
             case NOTHING -> null;
         };
     }
@@ -116,7 +104,7 @@ public record CardProperties(
     private Duration processingPause(@Nullable Instant since, Instant now) {
         Duration half =
                 since == null ? Duration.ZERO : Duration.between(since, now).dividedBy(2);
-        return within(half, idlePoll);
+        return within(half, IDLE_POLL);
     }
 
     private Duration within(Duration wanted, Duration shortest) {
@@ -124,7 +112,7 @@ public record CardProperties(
     }
 
     Duration longestProcessingPause() {
-        return idlePoll.multipliedBy(4);
+        return IDLE_POLL.multipliedBy(4);
     }
 
     public Duration retryPause(int retries) {

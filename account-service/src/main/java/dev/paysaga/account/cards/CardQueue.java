@@ -249,7 +249,7 @@ final class CardQueue {
                 .update();
     }
 
-    /** Has the payments inquired about whose balance a replica of release 0.4.0 has not kept up. */
+    /** Has the payments inquired about whose balance a migration has marked as stale. */
     void scheduleStaleBalances() {
         jdbc.sql("""
                 update card_payments set due_at = now(), routine = true where order_id = any(array(

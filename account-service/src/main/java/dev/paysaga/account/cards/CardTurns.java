@@ -9,7 +9,6 @@ import dev.paysaga.account.payment.domain.CallRules;
 import dev.paysaga.account.payment.domain.Card;
 import dev.paysaga.account.payment.domain.CardCall;
 import dev.paysaga.account.payment.domain.CardCalls;
-import dev.paysaga.account.payment.domain.CardReviews;
 import dev.paysaga.account.payment.domain.CardSnapshots;
 import dev.paysaga.account.payment.domain.CardWait;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
@@ -51,21 +50,18 @@ final class CardTurns {
     private final ProviderMetrics metrics;
     private final CardProperties properties;
     private final Traces traces;
-    private final ReviewSwitch reviews;
 
     CardTurns(
             CardCommits commits,
             ProviderAccountStore accounts,
             ProviderMetrics metrics,
             CardProperties properties,
-            Traces traces,
-            ReviewSwitch reviews) {
+            Traces traces) {
         this.commits = commits;
         this.accounts = accounts;
         this.metrics = metrics;
         this.properties = properties;
         this.traces = traces;
-        this.reviews = reviews;
     }
 
     /** @throws DataAccessException if the turn could not even be ended; the payment stays due */
@@ -116,7 +112,6 @@ final class CardTurns {
                 Snapshot snapshot =
                         traces.call("provider inquire", claim.orderId(), span -> provider.inquire(page, last));
                 metrics.countProviderCall("inquire", "accepted");
-                boolean withReview = reviews.isOn();
                 return commits.commit(claim, "ProviderSnapshot", step -> {
                     if (snapshot.payer() instanceof Snapshot.Payer payer
                             && step.payment().requireCard().awaitsPayer()) {
@@ -124,11 +119,7 @@ final class CardTurns {
                     }
                     step.decide((payment, locked) -> CardCalls.beforeSnapshot(payment, locked, rules(step)));
                     step.decide((payment, locked) -> CardSnapshots.on(
-                            withReview ? snapshot : CardReviews.withoutNewReview(snapshot, payment),
-                            payment,
-                            locked,
-                            step.held().now(),
-                            properties.debitRefundDelay()));
+                            snapshot, payment, locked, step.held().now(), properties.debitRefundDelay()));
                     return next(
                             step,
                             CardSnapshots.hasRecorded(snapshot, step.payment())
@@ -201,7 +192,7 @@ final class CardTurns {
 
         private CallRules rules(Step step) {
             return new CallRules(
-                    step.held().now(), step.held().restoredAt(), properties.keyLifetime(), properties.refundUnknown());
+                    step.held().now(), step.held().restoredAt(), properties.keyLifetime(), CallRules.REFUND_UNKNOWN);
         }
 
         /** Returns the next inquiry, or ends the turn. */

@@ -36,6 +36,8 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 public final class ProviderAccountService implements CardSettings {
 
+    private static final Duration OLD_SECRET_VALID_FOR = Duration.ofHours(24);
+
     private static final Runnable UNLIMITED = () -> {};
 
     /** How long callbacks are checked with secrets from memory. A replaced secret is accepted this much longer. */
@@ -239,7 +241,7 @@ public final class ProviderAccountService implements CardSettings {
             return;
         }
         store.saveSecrets(
-                id, locked.secrets().with(apiKey, webhookSecret, locked.now().plus(properties.oldSecret())));
+                id, locked.secrets().with(apiKey, webhookSecret, locked.now().plus(OLD_SECRET_VALID_FOR)));
     }
 
     private void checkWebhookSecret(String provider, @Nullable String secret) {

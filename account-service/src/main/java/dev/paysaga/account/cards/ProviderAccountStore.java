@@ -280,14 +280,6 @@ public final class ProviderAccountStore {
                 .update();
     }
 
-    /** Release 0.3.0 records a rejection without scheduling a check, so orders would be declined until the daily one. */
-    void scheduleOverlookedKeyChecks() {
-        jdbc.sql("""
-                update provider_accounts set key_checked_at = null, key_check_due_at = now()
-                where key_rejected and key_check_due_at > clock_timestamp() + ? * interval '1 millisecond'
-                """).param(KeyState.LONGEST_REJECTED_INTERVAL.toMillis()).update();
-    }
-
     /** For a key that has passed its check and is stored in this transaction. */
     void keyAccepted(UUID id, PaymentProvider.Identity identity) {
         jdbc.sql(KEY_ACCEPTED)

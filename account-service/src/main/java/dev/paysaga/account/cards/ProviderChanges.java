@@ -16,6 +16,8 @@ import org.springframework.stereotype.Component;
 @Component
 final class ProviderChanges {
 
+    static final Duration INTERVAL = Duration.ofMinutes(15);
+
     /** Allows for the provider's clock, and for events that it lists late. Known events cause no inquiry. */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
 
@@ -43,7 +45,7 @@ final class ProviderChanges {
         List<Restore> restores = lost.unsearched(account.id());
         Optional<ServerStart> start = lost.beginSearch(account.id());
         boolean urgent = !account.keyRejected() && (!restores.isEmpty() || lost.isBehind(account.changesAt()));
-        accounts.scheduleChanges(account, urgent ? properties.retryPause(5) : properties.changes());
+        accounts.scheduleChanges(account, urgent ? properties.retryPause(5) : INTERVAL);
         // After a search the changes wait for the next run, so that replayed refund requests arrive before their hints.
         if (!restores.isEmpty() && search(account.id(), restores, provider)) {
             // The key can be a new one that is still marked as rejected.

@@ -95,7 +95,6 @@ final class ProviderUpkeep {
             changesAge.set(row.getLong(3));
             refusing.set(row.getLong(4));
         });
-        accounts.scheduleOverlookedKeyChecks();
         queue.scheduleStaleBalances();
         lost.scheduleOverlooked();
         paidNumbers.refresh();

@@ -68,17 +68,6 @@ public final class InvoiceChecks {
                 })));
     }
 
-    /**
-     * For a start: replicas of earlier releases may run a while longer. Those of 0.6.0 request no check for their payments, and those of
-     * 0.7.0 compare with the latest order.
-     */
-    public void checkAllLater() {
-        jdbc.sql("""
-                insert into invoice_checks (reference, due_at) select reference, now() + interval '1 hour'
-                from (select reference from line_shares except select reference from invoice_checks where due_at > now() + interval '30 minutes') r
-                """).update();
-    }
-
     /** Keeps the checks of other replicas out until the caller's transaction ends. */
     public void lock() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('paysaga invoices'))").query(row -> {});

@@ -150,11 +150,6 @@ public final class CardStore {
         AfterCommit.run(() -> listeners.publishEvent(new CardsDue(providerAccountId)));
     }
 
-    /** False if the database had provider accounts before it knew fraud reviews. */
-    public boolean reviewsByDefault() {
-        return Boolean.TRUE.equals(jdbc.queryForObject("select reviews from card_defaults", Boolean.class));
-    }
-
     /** @return the cards by order id, to be read after the round trip */
     Supplier<Map<UUID, Card>> find(List<UUID> orderIds, RoundTrip trip) {
         var cards = new HashMap<UUID, Card>();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Stores the marks of references, and requests a check for each changed reference that bank transfers have paid. */
 final class ReferenceChanges {
 
-    /** For events and replicas of release 0.6.0. */
+    /** For retained events of release 0.6.0. */
     private static final BatchStatement<OrderCanceled> HOLD = new BatchStatement<OrderCanceled>(
                     "insert into held_references ({columns}) select * from unnest({arrays}) on conflict do nothing")
             .text("merchant_id", OrderCanceled::getMerchantId)

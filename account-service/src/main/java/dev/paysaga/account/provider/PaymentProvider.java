@@ -110,15 +110,9 @@ public interface PaymentProvider {
 
     /**
      * @param live false for test money
-     * @param canCharge whether the provider lets the account take live payments
+     * @param canCharge whether the provider lets the account take live payments; true if it does not tell
      */
-    record Identity(String accountId, boolean live, boolean canCharge) {
-
-        /** For a provider that does not tell whether the account can charge. */
-        public Identity(String accountId, boolean live) {
-            this(accountId, live, true);
-        }
-    }
+    record Identity(String accountId, boolean live, boolean canCharge) {}
 
     /**
      * @param reference with which {@link ProviderCall.Start} was accepted
@@ -130,16 +124,7 @@ public interface PaymentProvider {
             UUID orderId,
             String orderNo,
             @Nullable UUID tag,
-            @Nullable String orderReference) {
-
-        public OrderPage(String reference, UUID orderId, String orderNo, @Nullable UUID tag) {
-            this(reference, orderId, orderNo, tag, null);
-        }
-
-        public OrderPage(String reference, UUID orderId, String orderNo) {
-            this(reference, orderId, orderNo, null);
-        }
-    }
+            @Nullable String orderReference) {}
 
     /** @param next null in the last result */
     record OrderPages(List<OrderPage> pages, @Nullable String next) {}

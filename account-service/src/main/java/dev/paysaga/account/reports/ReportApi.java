@@ -148,7 +148,6 @@ class ReportApi {
         export(PeriodParameters.read(from, to, zone), false, format, caller, response);
     }
 
-    /** A route of its own, since release 0.3.0 would ignore a parameter and respond with the journal by posting date. */
     @GetMapping("/v1/ledger/journal/by-booking-date")
     @PreAuthorize(Scopes.OPS_READ)
     @ApiOperation(

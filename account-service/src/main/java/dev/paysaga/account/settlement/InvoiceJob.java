@@ -40,7 +40,6 @@ public final class InvoiceJob {
     private final TransactionOperations transaction;
     private final ShareService shares;
     private final InvoiceChecks checks;
-    private volatile boolean started;
 
     InvoiceJob(JdbcClient jdbc, TransactionOperations transaction, ShareService shares, InvoiceChecks checks) {
         this.jdbc = jdbc;
@@ -84,10 +83,6 @@ public final class InvoiceJob {
                     return taken.size();
                 })));
         checks.run();
-        if (!started) {
-            checks.checkAllLater();
-            started = true;
-        }
     }
 
     private void share(Unshared found) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.ledger.LedgerSums;
 import dev.paysaga.account.ledger.domain.Account;
-import dev.paysaga.account.payment.CardStore;
 import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.sandbox.CallbackMode;
 import dev.paysaga.sandbox.Operation;
@@ -239,17 +238,16 @@ class CardPaymentsIT extends CardTestBase {
     }
 
     @Test
-    void reviews_are_off_by_default_in_a_database_that_had_provider_accounts(@Autowired CardStore cards)
-            throws IOException {
-        String migration = new ClassPathResource("db/migration/V116__reviews.sql").getContentAsString(UTF_8);
-        assertThat(cards.reviewsByDefault()).isTrue();
+    void the_migration_turns_reviews_on_for_replicas_of_0_8_0() throws IOException {
+        String migration = new ClassPathResource("db/migration/V152__reviews_everywhere.sql").getContentAsString(UTF_8);
+        jdbc.sql("update card_defaults set reviews = false").update();
 
-        transaction.executeWithoutResult(status -> {
-            jdbc.sql("drop table card_defaults").update();
-            jdbc.sql(migration).update();
-            assertThat(cards.reviewsByDefault()).isFalse();
-            status.setRollbackOnly();
-        });
+        jdbc.sql(migration).update();
+
+        assertThat(jdbc.sql("select reviews from card_defaults")
+                        .query(Boolean.class)
+                        .single())
+                .isTrue();
     }
 
     @Test

@@ -692,7 +692,9 @@ class LostPaymentsIT extends CardTestBase {
                 false,
                 null,
                 null,
-                tag);
+                tag,
+                null,
+                null);
         return new Lost(order, ((Outcome.Accepted) sandbox().send(start)).reference());
     }
 
@@ -706,6 +708,9 @@ class LostPaymentsIT extends CardTestBase {
                 "Order " + number(order),
                 "https://shop.example/done",
                 true,
+                null,
+                null,
+                null,
                 null,
                 null);
         var lost = new Lost(order, ((Outcome.Accepted) sandbox().send(start)).reference());

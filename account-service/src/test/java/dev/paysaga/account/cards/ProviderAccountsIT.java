@@ -1,5 +1,6 @@
 package dev.paysaga.account.cards;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 import tools.jackson.databind.JsonNode;
@@ -185,10 +187,11 @@ class ProviderAccountsIT extends CardTestBase {
     }
 
     @Test
-    void a_rejection_that_an_earlier_release_has_recorded_causes_a_check(@Autowired ProviderUpkeep upkeep) {
+    void a_rejection_that_an_earlier_release_has_recorded_causes_a_check() throws IOException {
         changeAccount("key_rejected = true");
 
-        upkeep.run();
+        jdbc.sql(new ClassPathResource("db/migration/V153__overlooked_key_checks.sql").getContentAsString(UTF_8))
+                .update();
 
         awaitKeyAccepted();
         started();

@@ -92,7 +92,7 @@ public abstract class PaymentProviderContract {
         Page page = open(start(1000, EUR));
         String payment = hold(page);
         var capture = new ProviderCall.Capture(UUID.randomUUID(), payment, 700, EUR);
-        var refund = new ProviderCall.Refund(UUID.randomUUID(), payment, 300, EUR);
+        var refund = new ProviderCall.Refund(UUID.randomUUID(), payment, 300, EUR, null);
 
         accepted(capture);
         accepted(capture);
@@ -165,7 +165,7 @@ public abstract class PaymentProviderContract {
         assertThat(paid.payer().email()).contains("@");
 
         var refund =
-                new ProviderCall.Refund(UUID.randomUUID(), paid.references().payment(), 300, EUR);
+                new ProviderCall.Refund(UUID.randomUUID(), paid.references().payment(), 300, EUR, null);
         String refundId = accepted(refund).reference();
 
         assertThat(after(paid, Status.CAPTURED).refunds())
@@ -254,7 +254,7 @@ public abstract class PaymentProviderContract {
     @Test
     protected void pages_are_listed_by_their_time_with_their_order() throws Exception {
         ProviderCall.Start start = start(1000, EUR);
-        var page = new PaymentProvider.OrderPage(open(start).reference(), start.orderId(), start.orderNo());
+        var page = new PaymentProvider.OrderPage(open(start).reference(), start.orderId(), start.orderNo(), null, null);
         Instant before = Instant.now().minusSeconds(600);
         Instant after = Instant.now().plusSeconds(600);
 
@@ -299,7 +299,13 @@ public abstract class PaymentProviderContract {
                 amount,
                 currency,
                 "Tea & 茶 <1>",
-                "https://shop.example/thé?a=1&b=2");
+                "https://shop.example/thé?a=1&b=2",
+                false,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     public static ProviderCall.Start anyMethod(long amount, String currency) {
@@ -312,7 +318,10 @@ public abstract class PaymentProviderContract {
                 "https://shop.example/done",
                 true,
                 "https://shop.example/basket",
-                "en-GB");
+                "en-GB",
+                null,
+                null,
+                null);
     }
 
     protected final Page open(ProviderCall.Start start) {

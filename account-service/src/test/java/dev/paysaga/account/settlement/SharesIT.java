@@ -1,5 +1,6 @@
 package dev.paysaga.account.settlement;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.invoices.domain.Shares;
@@ -10,6 +11,7 @@ import dev.paysaga.events.WorkOrderResolved;
 import dev.paysaga.saga.recovery.LostHistory;
 import dev.paysaga.saga.recovery.PublishedEvent;
 import dev.paysaga.wire.ConfluentWire;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 
 /** What the generated invoices do not cover: corrections, reversals, reports, recovery and bad input. */
@@ -127,6 +130,21 @@ class SharesIT extends InvoiceTestBase {
         jdbc.sql("insert into invoice_checks (reference) values ('A-1')").update();
 
         assertThat(reports("A-1")).isEmpty();
+    }
+
+    @Test
+    void the_migration_finds_a_payment_for_which_release_0_6_0_requested_no_check() throws IOException {
+        order("A-1", 6000, false);
+        assign(suspend(List.of("6000 A-1")).getFirst(), "first");
+        assertThat(reports("A-1")).isEmpty();
+        order("A-1", 6000, true);
+        jdbc.sql("delete from invoice_checks").update();
+
+        jdbc.sql(new ClassPathResource("db/migration/V154__check_all_invoices.sql").getContentAsString(UTF_8))
+                .update();
+        jdbc.sql("update invoice_checks set due_at = now()").update();
+
+        assertThat(reports("A-1")).map(Report::cause).containsExactly("ALSO_PAID_ONLINE");
     }
 
     @Test

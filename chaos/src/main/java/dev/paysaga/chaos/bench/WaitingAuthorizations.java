@@ -63,7 +63,7 @@ record WaitingAuthorizations(Databases databases) {
             where merchant_id = (select merchant_id from reservations where order_id = ?::uuid)
             """;
 
-    /** Otherwise all copies would be polled at one moment, long after the measurement. Six hours is the default idle-poll. */
+    /** Otherwise all copies would be polled at one moment, long after the measurement. account-service polls them every six hours. */
     private static final String SPREAD_POLLS =
             "update card_payments set due_at = now() + random() * interval '6 hours' where order_id = any(?::uuid[])";
 

@@ -94,10 +94,7 @@ final class BalanceCheck {
                 }
             });
         }
-        // Before 0.4.0, "shelves" is the sum of the whole history.
-        if (!wholeLedger || !statements.readIfKnown("inventory", "shelvesFromHistory", this::shelf)) {
-            statements.read("inventory", Window.ALL, List.of("shelves"), (section, row) -> shelf(row));
-        }
+        statements.read("inventory", wholeLedger ? "shelvesFromHistory" : "shelves", this::shelf);
         new SettlementCheck(findings).run(statements);
     }
 
@@ -235,7 +232,7 @@ final class BalanceCheck {
         BigInteger onHand = number(row, "onHand");
         BigInteger reserved = number(row, "reserved");
         BigInteger expected = number(row, "received")
-                .add(number(row, "adjusted")) // 0 if missing: older releases have no adjustments
+                .add(number(row, "adjusted"))
                 .subtract(number(row, "committed"))
                 .add(number(row, "restocked"));
         if (!onHand.equals(expected)) {

@@ -23,7 +23,7 @@ record ProviderCheck(Order order, CardPayment payment, List<Transfer> transfers,
 
     /** A snapshot is only as current as the list of changes, which replaces lost callbacks. */
     static void changes(Statements statements, Instant now, Findings findings) {
-        statements.readIfKnown("account", "providerAccounts", account -> {
+        statements.read("account", "providerAccounts", account -> {
             Instant read = Instant.parse(account.path("changesAt").asText());
             if (account.path("status").asText().equals("ACTIVE") && read.isBefore(now.minus(STALE))) {
                 findings.add(

@@ -140,10 +140,10 @@ public final class RestoreCheck {
     /** Provider accounts that payments name and that do not exist, and captures that have not been read from the provider again. */
     private List<Missing> cards() {
         var providerAccounts = new HashSet<String>();
-        statements.readIfKnown(
+        statements.read(
                 "account", "providerAccounts", account -> providerAccounts.add(text(account, "providerAccountId")));
         var payments = new HashMap<UUID, CardPayment>();
-        statements.readIfKnown(
+        statements.read(
                 "account", "cardPayments", row -> payments.put(StatementRows.id(row, "orderId"), CardPayment.of(row)));
         var missing = new HashSet<Missing>();
         statements.read("order", Window.ALL, List.of("orders"), (section, row) -> {

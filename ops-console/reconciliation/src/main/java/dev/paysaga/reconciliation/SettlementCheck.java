@@ -8,8 +8,8 @@ import java.math.BigInteger;
 record SettlementCheck(Findings findings) {
 
     void run(Statements statements) {
-        statements.readIfKnown("account", "sources", this::source);
-        statements.readIfKnown("account", "overdueTransfers", this::overdue);
+        statements.read("account", "sources", this::source);
+        statements.read("account", "overdueTransfers", this::overdue);
     }
 
     private void source(JsonNode row) {

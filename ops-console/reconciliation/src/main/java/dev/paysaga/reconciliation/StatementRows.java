@@ -131,12 +131,8 @@ final class StatementRows {
     private static final Map<String, List<String>> SECTIONS = Map.of(
             "order", List.of("orders", "refunds"),
             "inventory", List.of("reservations", "restocks"),
-            "account", List.of("transfers", "payments", "refunds"),
-            "notification", List.of("notifications"));
-
-    /** Requested only for windows with card orders: replicas of 0.2.0 refuse these sections. */
-    private static final Map<String, List<String>> CARD_SECTIONS =
-            Map.of("account", List.of("cardPayments", "providerCalls"), "notification", List.of("cardNotifications"));
+            "account", List.of("transfers", "payments", "refunds", "cardPayments", "providerCalls"),
+            "notification", List.of("notifications", "cardNotifications"));
 
     private static final List<String> COMMON = List.of("outbox", "inbox", "parkedEvents", "workOrders");
 
@@ -156,9 +152,6 @@ final class StatementRows {
         for (String service : Statements.SERVICES) {
             var sections = new ArrayList<>(SECTIONS.getOrDefault(service, List.of()));
             sections.addAll(COMMON);
-            if (rows.orders.values().stream().anyMatch(order -> order.card() != null)) {
-                sections.addAll(CARD_SECTIONS.getOrDefault(service, List.of()));
-            }
             statements.read(service, window, sections, (section, row) -> rows.add(service, section, row));
         }
         // An outside refund can be posted one inquiry before the order learns of it.

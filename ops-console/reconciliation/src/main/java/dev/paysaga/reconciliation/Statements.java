@@ -22,7 +22,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the statements of the services ({@code GET /v1/statement}) row by row. */
 public final class Statements {
@@ -67,7 +66,19 @@ public final class Statements {
      * @throws StatementUnavailable if the service does not answer, or the statement ends early
      */
     void read(String service, Window window, List<String> sections, BiConsumer<String, JsonNode> row) {
-        read(service, address(service, window, sections), false, row);
+        try (InputStream body = open(service, address(service, window, sections));
+                JsonParser parser = JSON.createParser(body)) {
+            if (!parse(parser, row)) {
+                throw new StatementUnavailable("the statement of " + service + " broke off");
+            }
+        } catch (IOException e) {
+            throw new StatementUnavailable("the statement of " + service + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads one section, for all times. */
+    void read(String service, String section, Consumer<JsonNode> row) {
+        read(service, Window.ALL, List.of(section), (name, one) -> row.accept(one));
     }
 
     /**
@@ -96,17 +107,12 @@ public final class Statements {
             before = cuts.total;
             // A page begins with the millisecond in which the last one ended.
             String known = cuts.lastId;
-            BiConsumer<String, JsonNode> add = (section, row) -> {
+            read("order", rest, List.of("orderIds"), (section, row) -> {
                 UUID id = StatementRows.id(row, "orderId");
                 if (id.toString().compareTo(known) > 0) {
                     cuts.add(id);
                 }
-            };
-            if (!read("order", address("order", rest, List.of("orderIds")), true, add)) {
-                // Releases before 0.4.0 have no pages.
-                read("order", rest, List.of("orders"), add);
-                break;
-            }
+            });
             rest = new Window(cuts.last, time.to());
         } while (cuts.total > before && cuts.times.size() < enough);
         counted.accept(cuts.total);
@@ -145,27 +151,6 @@ public final class Statements {
         }
     }
 
-    /**
-     * Reads a section that replicas of an earlier release refuse.
-     *
-     * @return false if it was refused
-     */
-    boolean readIfKnown(String service, String section, Consumer<JsonNode> row) {
-        return read(service, address(service, Window.ALL, List.of(section)), true, (name, one) -> row.accept(one));
-    }
-
-    private boolean read(String service, URI uri, boolean optional, BiConsumer<String, JsonNode> row) {
-        try (InputStream body = open(service, uri, optional);
-                JsonParser parser = body == null ? null : JSON.createParser(body)) {
-            if (parser != null && !parse(parser, row)) {
-                throw new StatementUnavailable("the statement of " + service + " broke off");
-            }
-            return parser != null;
-        } catch (IOException e) {
-            throw new StatementUnavailable("the statement of " + service + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
     private URI address(String service, Window window, List<String> sections) {
         URI base = services.get(service);
         if (base == null) {
@@ -181,7 +166,7 @@ public final class Statements {
         return base.resolve("v1/statement" + query);
     }
 
-    private @Nullable InputStream open(String service, URI uri, boolean optional) throws IOException {
+    private InputStream open(String service, URI uri) throws IOException {
         for (int attempt = 1; ; attempt++) {
             HttpURLConnection connection = connect(uri);
             int status = connection.getResponseCode();
@@ -189,9 +174,6 @@ public final class Statements {
                 return connection.getInputStream();
             }
             String problem = problem(connection);
-            if (optional && status == HttpURLConnection.HTTP_BAD_REQUEST) {
-                return null;
-            }
             if (status != BUSY || attempt == TRIES) {
                 throw new StatementUnavailable(service + " does not state anything: " + status + " " + problem);
             }

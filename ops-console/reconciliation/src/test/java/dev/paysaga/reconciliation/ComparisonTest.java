@@ -80,7 +80,7 @@ class ComparisonTest {
     }
 
     @Test
-    void sums_over_the_whole_history_of_stock_are_compared_on_demand_also_with_an_older_release() {
+    void sums_over_the_whole_history_of_stock_are_compared_on_demand() {
         world.copy("account/accounts", "account/accountsFromLedger");
         world.copy("inventory/shelves", "inventory/shelvesFromHistory");
         world.change("inventory/shelvesFromHistory", shelf -> shelf.put("committed", 4), "tea");
@@ -89,13 +89,6 @@ class ComparisonTest {
         assertThat(world.compareWithWholeLedger().differences())
                 .extracting(Difference::amount)
                 .containsExactly(1L);
-
-        world.asRelease030 = true;
-        world.change("inventory/shelves", shelf -> shelf.put("committed", 5), "tea");
-
-        assertThat(world.compareWithWholeLedger().differences())
-                .extracting(Difference::amount)
-                .containsExactly(2L);
     }
 
     @Test
@@ -109,13 +102,6 @@ class ComparisonTest {
                 "order/refunds",
                 r -> ((ObjectNode) r.withArray("restock").get(0)).put("sku", "tea\u00A0"),
                 PAID.toString());
-
-        assertThat(world.compare().differences()).isEmpty();
-    }
-
-    @Test
-    void a_statement_of_an_older_inventory_service_has_no_adjustments() {
-        world.change("inventory/shelves", shelf -> shelf.put("onHand", 8).remove("adjusted"));
 
         assertThat(world.compare().differences()).isEmpty();
     }
@@ -159,10 +145,6 @@ class ComparisonTest {
         assertThat(world.cut(2)).containsExactly(third, last);
         assertThat(world.cut(1)).containsExactly(third, third.plusMillis(1), last);
         assertThat(world.cut(5)).isEmpty();
-
-        world.remove("order/orderIds", "orderId");
-        world.asRelease030 = true;
-        assertThat(world.cut(2)).containsExactly(third, last);
     }
 
     /** What is damaged, and every difference that it makes: rule, subject, and by how much. */
@@ -561,14 +543,6 @@ class ComparisonTest {
         world.remove("account/inbox", id(21));
 
         assertThat(world.compare().text()).contains("no difference").doesNotContain("not judged");
-    }
-
-    @Test
-    void services_that_know_no_cards_are_compared() {
-        world.withoutCards = true;
-
-        assertThat(world.compare().differences()).isEmpty();
-        assertThat(world.missing("account")).isEmpty();
     }
 
     @Test

@@ -45,12 +45,6 @@ final class World implements AutoCloseable, EventLog {
 
     private volatile String frozen = "";
 
-    /** Whether the services refuse the sections about cards, as release 0.2.0 does. */
-    volatile boolean withoutCards;
-
-    /** Whether the services refuse the sections that release 0.3.0 lacks. */
-    volatile boolean asRelease030;
-
     /** When the comparison runs. */
     Instant now = NOW;
 
@@ -107,10 +101,7 @@ final class World implements AutoCloseable, EventLog {
             byte[] body =
                     statement(service, exchange.getRequestURI().getQuery()).getBytes(StandardCharsets.UTF_8);
             boolean allowed = "Bearer ops".equals(exchange.getRequestHeaders().getFirst("Authorization"));
-            String query = exchange.getRequestURI().getQuery();
-            boolean unknown = (withoutCards && query.matches(".*(card|provider).*"))
-                    || (asRelease030 && query.matches(".*(shelvesFromHistory|orderIds).*"));
-            exchange.sendResponseHeaders(unknown ? 400 : allowed ? 200 : 403, body.length);
+            exchange.sendResponseHeaders(allowed ? 200 : 403, body.length);
             if (service.equals(frozen)) {
                 exchange.getResponseBody().write(body, 0, 1);
                 exchange.getResponseBody().flush();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.paysaga.console.shared.ConsoleProperties;
 import dev.paysaga.console.shared.GuestProperties;
-import dev.paysaga.events.internal.ReleasedRefusals;
 import dev.paysaga.saga.web.Problem;
 import jakarta.servlet.ServletContext;
 import java.io.IOException;
@@ -328,8 +327,7 @@ public final class ServiceClient implements AutoCloseable {
             return problem.path("type").asString("").endsWith(":approval-required")
                     ? Reply.APPROVAL_REQUIRED
                     : problem.path("refusalDetail")
-                            .asString(ReleasedRefusals.withoutAdvice(
-                                    problem.path("detail").asString("HTTP status " + status)));
+                            .asString(problem.path("detail").asString("HTTP status " + status));
         } catch (JacksonException e) {
             return "HTTP status " + status;
         }

@@ -41,6 +41,15 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 final class ReconciliationService {
 
+    /** Changed orders that were placed within this time are compared at once. */
+    private static final Duration LOOK_BACK = Duration.ofDays(1);
+
+    /** From the end of one pass through all orders to the start of the next. */
+    private static final Duration BETWEEN_PASSES = Duration.ofHours(1);
+
+    /** How many events are compared at once, and so held in memory with the statements about their time. */
+    private static final int WINDOW_EVENTS = 10_000;
+
     private static final Logger log = LoggerFactory.getLogger(ReconciliationService.class);
 
     /** Orders that were in flight when they were first compared count as new for this long. */
@@ -74,7 +83,7 @@ final class ReconciliationService {
         this.events = events;
         var statements = new Statements(properties.services(), token);
         this.comparison = new Comparison(statements, events, clock);
-        this.windows = new OrderWindows(statements, events, properties.windowEvents());
+        this.windows = new OrderWindows(statements, events, WINDOW_EVENTS);
         this.transaction = new TransactionTemplate(transactions);
         this.properties = properties;
     }
@@ -128,7 +137,7 @@ final class ReconciliationService {
     private Report compareSome(Lease lease, Runnable progress) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         orders.addLatest(lease.reconciliationId());
-        List<Instant> changed = orders.since(now.minus(properties.lookBack()));
+        List<Instant> changed = orders.since(now.minus(LOOK_BACK));
         Instant newSince = orders.newSince().orElse(now).minus(IN_FLIGHT);
         List<Instant> older =
                 changed.stream().takeWhile(second -> second.isBefore(newSince)).toList();
@@ -170,7 +179,7 @@ final class ReconciliationService {
     }
 
     private Deque<Window> continuePass(Instant now, Runnable progress) {
-        Pass due = orders.pass(properties.wholeEvery());
+        Pass due = orders.pass(BETWEEN_PASSES);
         return due.isDue()
                 ? pass.after(
                         due.comparedUntil(),

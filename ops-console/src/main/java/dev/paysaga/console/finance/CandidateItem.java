@@ -1,7 +1,5 @@
 package dev.paysaga.console.finance;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.paysaga.console.page.Text;
 import java.time.LocalDate;
 import java.util.List;
@@ -43,7 +41,6 @@ public record CandidateItem(
 
     public record OtherMoney(String actor, String note) {}
 
-    /** Earlier releases lack all lists but the first. */
     public record Page(
             List<CandidateItem> transfers,
             List<CandidateItem> matched,
@@ -52,12 +49,5 @@ public record CandidateItem(
             List<OtherMoney> otherMoney) {
 
         public static final Page NONE = new Page(List.of(), List.of(), List.of(), List.of(), List.of());
-
-        public Page {
-            matched = requireNonNullElse(matched, List.of());
-            debts = requireNonNullElse(debts, List.of());
-            invoices = requireNonNullElse(invoices, List.of());
-            otherMoney = requireNonNullElse(otherMoney, List.of());
-        }
     }
 }

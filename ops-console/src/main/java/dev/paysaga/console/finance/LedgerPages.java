@@ -2,6 +2,7 @@ package dev.paysaga.console.finance;
 
 import dev.paysaga.console.action.ActionFlow;
 import dev.paysaga.console.action.ActionService;
+import dev.paysaga.console.client.AccountItem;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;

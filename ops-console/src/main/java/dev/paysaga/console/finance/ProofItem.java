@@ -17,7 +17,7 @@ public record ProofItem(
         boolean proven,
         boolean cleared,
         long unmatchedLines,
-        @Nullable Long undecidedLines,
+        long undecidedLines,
         List<Source> sources,
         List<Currency> currencies) {
 
@@ -45,7 +45,7 @@ public record ProofItem(
             BigInteger cash,
             BigInteger owed,
             BigInteger suspense,
-            @Nullable BigInteger converted,
+            BigInteger converted,
             BigInteger surplus,
             List<MissingSource> missingSources,
             long openCount,
@@ -54,9 +54,8 @@ public record ProofItem(
             long settledCount,
             List<OpenItem> openItems) {
 
-        /** Release 0.3.0 of account-service does not report conversions. */
         public boolean isConverted() {
-            return converted != null && converted.signum() != 0;
+            return converted.signum() != 0;
         }
     }
 
@@ -93,11 +92,6 @@ public record ProofItem(
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(" · "));
         }
-    }
-
-    /** Release 0.4.0 of account-service does not report what has settled since. */
-    public long undecided() {
-        return Objects.requireNonNullElse(undecidedLines, unmatchedLines);
     }
 
     public boolean passes() {

@@ -1,7 +1,7 @@
 /**
  * The page of merchants' API keys.
  *
- * <p>Uses: action, client, finance, page
+ * <p>Uses: action, client, page
  */
 @NullMarked
 package dev.paysaga.console.keys;

@@ -134,7 +134,6 @@ public class FindPage {
                         payer.total()));
     }
 
-    /** A replica of release 0.4.0 ignores the filter, so it is applied here too. */
     private List<WorkOrderItem> lostPayments(SearchText text) {
         var found = new ArrayList<WorkOrderItem>();
         for (String number : text.names()) {
@@ -147,9 +146,7 @@ public class FindPage {
                             Operator.current().token())
                     .value();
             if (page != null) {
-                page.workOrders().stream()
-                        .filter(item -> number.equals(item.orderNumber()))
-                        .forEach(found::add);
+                found.addAll(page.workOrders());
             }
         }
         return found;

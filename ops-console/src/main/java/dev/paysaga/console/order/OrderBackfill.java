@@ -22,7 +22,7 @@ record OrderBackfill(OrderIndex index, ServiceClient services) {
         return PeriodicTask.polling("order-backfill", PAUSE, () -> run(token));
     }
 
-    /** While order-service is unavailable or of release 0.5.0, the list says that it is incomplete. */
+    /** While order-service is unavailable, the list says that it is incomplete. */
     void run(Supplier<String> token) {
         for (int pages = 0; pages < PAGES_PER_RUN && services.services().contains("order"); pages++) {
             OrderIndex.Backfill progress = index.backfill();

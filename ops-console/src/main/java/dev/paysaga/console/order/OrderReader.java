@@ -33,15 +33,8 @@ public final class OrderReader implements RetryCheck {
     private static final Map<String, String> SECTIONS = Map.of(
             "order", "orders,refunds,outbox,inbox",
             "inventory", "reservations,restocks,outbox,inbox",
-            "account", "payments,refunds,transfers,outbox,inbox",
-            "notification", "notifications,outbox,inbox");
-
-    /** Requested only for card orders: replicas of 0.2.0 refuse these sections. */
-    private static final Map<String, String> CARD_SECTIONS =
-            Map.of("account", "cardPayments,providerCalls", "notification", "cardNotifications");
-
-    /** The answer of version 0.1.0, which does not know the section {@link OrderStatement#DECISIONS}. */
-    private static final int BAD_REQUEST = 400;
+            "account", "payments,refunds,transfers,cardPayments,providerCalls,outbox,inbox",
+            "notification", "notifications,cardNotifications,outbox,inbox");
 
     private final ServiceClient services;
     private final EventStore events;
@@ -85,7 +78,7 @@ public final class OrderReader implements RetryCheck {
         }
         PaymentItem payment = PaymentItem.read(id, services).value();
         Retries known = payment == null ? null : FailedRefunds.ofCard(payment.refunds(), order.currency());
-        // A replica of release 0.5.0 names no debts.
+        // If the services disagree about a debt, a new return could pay it twice.
         return known == null || (!known.needsChoice() && order.balance().unsettled() > 0)
                 ? new Retries(List.of(), Retries.Obstacle.UNKNOWN, order.currency())
                 : known;
@@ -106,7 +99,7 @@ public final class OrderReader implements RetryCheck {
                 .findFirst();
     }
 
-    /** Null if order-service is unavailable, or of release 0.3.0. */
+    /** Null if order-service is unavailable. */
     @Nullable
     OrderSummary summary(UUID id) {
         OrderSummary.Page page = search(List.of(), List.of(id)).value();
@@ -165,33 +158,16 @@ public final class OrderReader implements RetryCheck {
 
     /** Asks all services at once, without waiting. One that does not respond is named, and its part is missing. */
     Supplier<OrderStatement> ask(UUID id, Operator operator) {
-        var asked = ask(services.services(), SECTIONS, id, "," + OrderStatement.DECISIONS, operator);
-        return () -> {
-            List<PublishedEvent> published = events.withKey(id.toString());
-            var replies = new ArrayList<>(asked.join());
-            List<String> older = replies.stream()
-                    .filter(reply -> reply.status() == BAD_REQUEST)
-                    .map(Reply::service)
-                    .toList();
-            replies.removeIf(reply -> reply.status() == BAD_REQUEST);
-            replies.addAll(ask(older, SECTIONS, id, "", operator).join());
-            OrderStatement first = statement(id, replies, published);
-            if (!first.isCard()) {
-                return first;
-            }
-            List<String> available = first.parts().stream().map(Reply::service).toList();
-            replies.addAll(ask(available, CARD_SECTIONS, id, "", operator).join());
-            return statement(id, replies, published);
-        };
-    }
-
-    private CompletableFuture<List<Reply<OrderRows>>> ask(
-            List<String> some, Map<String, String> sections, UUID id, String more, Operator operator) {
-        return services.ask(
-                some.stream().filter(sections::containsKey).toList(),
-                service -> "v1/statement?orderId=" + id + "&sections=" + sections.get(service) + more,
+        CompletableFuture<List<Reply<OrderRows>>> asked = services.ask(
+                services.services().stream().filter(SECTIONS::containsKey).toList(),
+                service -> "v1/statement?orderId=" + id + "&sections=" + SECTIONS.get(service) + ","
+                        + OrderStatement.DECISIONS,
                 OrderRows.class,
                 operator.token());
+        return () -> {
+            List<PublishedEvent> published = events.withKey(id.toString());
+            return statement(id, asked.join(), published);
+        };
     }
 
     private static OrderStatement statement(UUID id, List<Reply<OrderRows>> replies, List<PublishedEvent> published) {

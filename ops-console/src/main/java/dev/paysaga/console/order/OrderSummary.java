@@ -36,18 +36,13 @@ public record OrderSummary(
     }
 
     SeenOrder listed() {
-        return new SeenOrder(
-                orderId,
-                merchantId,
-                outTradeNo,
-                payerAccountId,
-                currency,
-                amount,
-                ListedState.eventBefore(status),
-                updatedAt,
-                null,
-                capturedAmount == 0 ? null : capturedAmount,
-                status.endsWith("REFUNDED") ? refundedAmount : null,
+        Long paid = capturedAmount == 0 ? null : capturedAmount;
+        Long refunded = status.endsWith("REFUNDED") ? refundedAmount : null;
+        String lastEvent = ListedState.eventBefore(status);
+        return SeenOrder.fromSummary(
+                new SeenOrder(orderId, merchantId, outTradeNo, payerAccountId, currency, amount, lastEvent, updatedAt),
+                paid,
+                refunded,
                 atRisk,
                 disputed,
                 reference,

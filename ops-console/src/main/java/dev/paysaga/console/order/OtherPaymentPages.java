@@ -60,18 +60,10 @@ public class OtherPaymentPages {
         return pages.show("otherPayment", read(id));
     }
 
-    /**
-     * Accepted does not mean recorded, since the payer may be paying the page. So this leads to a page that follows the outcome.
-     *
-     * @param workOrder of the bank line on whose page the operator started; only forms of release 0.6.0 send it
-     */
+    /** Accepted does not mean recorded, since the payer may be paying the page. So this leads to a page that follows the outcome. */
     @PostMapping
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
-    View record(
-            @PathVariable UUID id,
-            @RequestParam UUID key,
-            @RequestParam(defaultValue = "") String note,
-            @RequestParam(required = false) @Nullable UUID workOrder) {
+    View record(@PathVariable UUID id, @RequestParam UUID key, @RequestParam(defaultValue = "") String note) {
         OrderItem order = orders.order(id);
         var command = new Command(
                 key,
@@ -87,10 +79,7 @@ public class OtherPaymentPages {
                         .map(OrderSummary::orderId)
                         .orElse(id)
                 : id;
-        return new RedirectView(
-                (workOrder == null ? "/orders/" + shown : "/work-orders/account/" + workOrder)
-                        + (accepted ? "" : "?done=" + key),
-                true);
+        return new RedirectView("/orders/" + shown + (accepted ? "" : "?done=" + key), true);
     }
 
     @GetMapping("/removal")

@@ -8,18 +8,12 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The response of {@code GET /v1/ledger/daily-figures}. */
 public record DailyFigures(
         LocalDate firstDay, LocalDate lastDay, boolean complete, List<Day> days, List<Received> receivedByTransfer) {
-
-    /** Release 0.6.0 reports no transfers. */
-    public DailyFigures {
-        receivedByTransfer = Objects.requireNonNullElse(receivedByTransfer, List.of());
-    }
 
     public record Received(String currency, BigInteger amount) {}
 

@@ -69,6 +69,33 @@ public record SeenOrder(
                 null);
     }
 
+    /** An order as order-service summarizes it, which is without a trace. */
+    public static SeenOrder fromSummary(
+            SeenOrder basics,
+            @Nullable Long paid,
+            @Nullable Long refunded,
+            boolean atRisk,
+            boolean disputed,
+            @Nullable String reference,
+            @Nullable String reason) {
+        return new SeenOrder(
+                basics.orderId,
+                basics.merchantId,
+                basics.outTradeNo,
+                basics.payerAccountId,
+                basics.currency,
+                basics.amount,
+                basics.lastEvent,
+                basics.lastAt,
+                null,
+                paid,
+                refunded,
+                atRisk,
+                disputed,
+                reference,
+                reason);
+    }
+
     public SeenOrder with(@Nullable UUID trace, @Nullable Long captured, @Nullable Long back) {
         return new SeenOrder(
                 orderId,

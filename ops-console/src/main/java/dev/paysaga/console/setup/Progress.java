@@ -1,8 +1,9 @@
 package dev.paysaga.console.setup;
 
+import dev.paysaga.console.client.AccountItem;
+import dev.paysaga.console.client.Merchants;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.StockItem;
-import dev.paysaga.console.finance.AccountItem;
 import dev.paysaga.console.finance.SourceItem;
 import dev.paysaga.console.keys.ApiKeyItem;
 import java.time.Instant;

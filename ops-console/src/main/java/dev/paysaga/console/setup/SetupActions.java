@@ -3,6 +3,7 @@ package dev.paysaga.console.setup;
 import dev.paysaga.console.action.ActionFlow;
 import dev.paysaga.console.action.ActionService;
 import dev.paysaga.console.action.ActionService.Command;
+import dev.paysaga.console.client.Merchants;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;

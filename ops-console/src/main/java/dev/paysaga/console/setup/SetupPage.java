@@ -2,6 +2,7 @@ package dev.paysaga.console.setup;
 
 import dev.paysaga.console.action.ActionFlow;
 import dev.paysaga.console.action.RecordedAction;
+import dev.paysaga.console.client.Merchants;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.keys.ApiKeyItem;
 import dev.paysaga.console.page.Pages;

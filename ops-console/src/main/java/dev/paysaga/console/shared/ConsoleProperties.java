@@ -13,10 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param every time from the start of one reconciliation to the start of the next
  * @param poll how often the console checks whether a reconciliation is due or requested. The pause grows up to fivefold until one is
- * @param lookBack how far back a reconciliation compares changed orders at once, by when they were placed
- * @param wholeEvery time from the end of one pass through all orders to the start of the next
  * @param share largest share of the time that scheduled reconciliations spend on balances and older orders, greater than 0 and at most 1
- * @param windowEvents how many events are compared at once, and so held in memory with the statements about their time
  * @param settling how long a difference must exist, and be found again, before a work order is opened for it
  * @param keepEvents how long recorded events and closed differences are kept; at least 3d
  * @param services base addresses by service name, each ending with a slash
@@ -27,10 +24,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record ConsoleProperties(
         @DefaultValue("60s") Duration every,
         @DefaultValue("1s") Duration poll,
-        @DefaultValue("1d") Duration lookBack,
-        @DefaultValue("1h") Duration wholeEvery,
         @DefaultValue("0.05") double share,
-        @DefaultValue("10000") int windowEvents,
         @DefaultValue("30s") Duration settling,
         @DefaultValue("30d") Duration keepEvents,
         Map<String, URI> services,
@@ -44,10 +38,6 @@ public record ConsoleProperties(
         if (keepEvents.compareTo(MINIMUM_RETENTION) < 0) {
             throw new IllegalArgumentException("paysaga.reconciliation.keep-events is " + keepEvents
                     + ", and must be 3d or more: reconciliation compares the events of the last days.");
-        }
-        if (windowEvents < 1) {
-            throw new IllegalArgumentException(
-                    "paysaga.reconciliation.window-events is " + windowEvents + ", and must be 1 or more.");
         }
         if (!(share > 0 && share <= 1)) {
             throw new IllegalArgumentException(

@@ -34,9 +34,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OperatorSessions {
 
-    /** The session attribute in which release 0.2.0 keeps the token, unencrypted. */
-    private static final String PLAIN_TOKEN = "accessToken";
-
     /** The token must stay valid while a page calls the services with it. */
     private static final Duration REFRESH_MARGIN = Duration.ofSeconds(30);
 
@@ -91,9 +88,6 @@ public final class OperatorSessions {
 
     /** The operator of a session; empty if the request does not have the session's key. */
     Optional<Authentication> resume(HttpSession session, HttpServletRequest request) {
-        if (session.getAttribute(PLAIN_TOKEN) instanceof String token) {
-            return Optional.of(authenticate(token));
-        }
         String id = session.getId();
         return SessionKeyCookie.read(request)
                 .flatMap(key ->

@@ -14,7 +14,7 @@ record SessionTokens(
         @Nullable String refreshToken,
         @Nullable String registration) {
 
-    /** A value and not a new member, so that replicas of 0.3.0 can still read all sessions. */
+    /** Stored as the registration of a session that began with a passkey. */
     private static final String PASSKEY = "~passkey";
 
     static SessionTokens ofPasskey(String id) {

@@ -1,7 +1,7 @@
 /**
  * The page that lists, receives and corrects stock.
  *
- * <p>Uses: action, client, page, setup
+ * <p>Uses: action, client, page
  */
 @NullMarked
 package dev.paysaga.console.stock;

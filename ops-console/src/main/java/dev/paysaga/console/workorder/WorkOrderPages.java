@@ -276,10 +276,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 .toList();
     }
 
-    /**
-     * Forms about money go to {@code review}, which a replica of release 0.2.0 does not have: it would act at once. Those with a refund go to
-     * {@code choice}, because a replica of release 0.5.0 would decide about all refunds.
-     */
+    /** Forms of release 0.8.0 post to {@code review} and {@code choice}, also during a rolling upgrade. */
     @PostMapping({"/{service}/{id}", "/{service}/{id}/review", "/{service}/{id}/choice"})
     @PreAuthorize("hasAuthority('" + Operator.ACT + "')")
     View decide(

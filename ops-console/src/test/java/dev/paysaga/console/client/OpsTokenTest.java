@@ -53,10 +53,7 @@ class OpsTokenTest {
         return new ConsoleProperties(
                 Duration.ofMinutes(1),
                 Duration.ofSeconds(1),
-                Duration.ofDays(1),
-                Duration.ofHours(1),
                 0.05,
-                10_000,
                 Duration.ofSeconds(30),
                 Duration.ofDays(30),
                 Map.of(),

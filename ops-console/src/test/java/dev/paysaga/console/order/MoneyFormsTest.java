@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
+import dev.paysaga.console.client.WebhookDeliveryItem;
 import dev.paysaga.console.order.domain.OrderAction;
 import dev.paysaga.console.order.domain.Retries;
 import dev.paysaga.console.page.Frame;
-import dev.paysaga.console.webhook.WebhookDeliveryItem;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;

@@ -7,7 +7,6 @@ import dev.paysaga.console.fixture.PageClient;
 import dev.paysaga.saga.ops.OpsProperties;
 import dev.paysaga.testkit.TestTokens;
 import jakarta.servlet.http.Cookie;
-import jakarta.servlet.http.HttpServletRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,25 +86,6 @@ class SessionIT extends LedgerServer {
                 .filter(cookie -> cookie.getName().equals("paysaga-console-key"))
                 .forEach(cookie -> cookie.setValue("00".repeat(32)));
         assertThat(browser.get("/actions").uri().getPath()).isEqualTo(ROOT + "/sign-in");
-    }
-
-    @Test
-    void a_session_of_release_0_2_0_stays_valid() throws Exception {
-        var response = new MockHttpServletResponse();
-        sessions.doFilter(
-                new MockHttpServletRequest(),
-                response,
-                (request, unused) -> ((HttpServletRequest) request)
-                        .getSession()
-                        .setAttribute("accessToken", TestTokens.operatorToken("ops")));
-
-        assertThat(browser.get(
-                                "/actions",
-                                "Cookie",
-                                "paysaga-console="
-                                        + response.getCookie("paysaga-console").getValue())
-                        .body())
-                .contains("Sign out");
     }
 
     @Test

@@ -23,10 +23,9 @@ final class OrderJobs {
 
     @Bean
     PeriodicTask overdueOrdersTask(OrderService service, Delivery delivery, OrderProperties properties) {
-        OrderProperties.Deadlines deadlines = properties.deadlines();
-        return task("overdue-orders", deadlines.poll(), () -> {
+        return task("overdue-orders", properties.deadlines().poll(), () -> {
             while (service.settleOverdue(delivery.state())) {
-                log.info("{} orders were overdue; looking for more", deadlines.batch());
+                log.info("A full batch of orders was overdue; looking for more");
             }
             service.settleSkippedEvents();
         });

@@ -9,9 +9,4 @@ public final class ReleasedRefusals {
     public static boolean isUnverified(String detail) {
         return detail.startsWith("Send no money yet: the payer may already have been repaid. ");
     }
-
-    /** The detail of a problem, without the work order's advice that follows a refusal. */
-    public static String withoutAdvice(String detail) {
-        return detail.replaceFirst("^.* is still refused\\. (.+)\n(?s:.*)", "$1");
-    }
 }

@@ -11,32 +11,16 @@ public interface Participant {
     /** The name in traces and event ids. */
     String name();
 
-    /** The topics that it consumes. Override this method; the default is for participants that override {@link #hears()}. */
-    @SuppressWarnings("deprecation")
-    default Set<String> topics() {
-        return hears();
-    }
-
-    /** @deprecated use {@link #topics()} */
-    @Deprecated
-    default Set<String> hears() {
-        throw new UnsupportedOperationException(name() + " must override topics()");
-    }
+    /** The topics that it consumes. */
+    Set<String> topics();
 
     /** Whether it ignores an event of its topics in all states. Such events are not delivered, which saves many worlds. */
-    @SuppressWarnings("deprecation")
     default boolean ignores(Object event) {
-        return passesBy(event);
-    }
-
-    /** @deprecated use {@link #ignores(Object)} */
-    @Deprecated
-    default boolean passesBy(Object event) {
         return false;
     }
 
     /**
-     * Whether it announces no events and has no shared state. Events are then delivered at once, because the time of their
+     * Whether it publishes no events and has no shared state. Events are then delivered at once, because the time of their
      * delivery makes no difference.
      */
     default boolean onlyListens() {

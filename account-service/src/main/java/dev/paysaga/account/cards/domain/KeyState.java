@@ -20,7 +20,7 @@ public enum KeyState {
     /** Checks count against the provider's allowance of reads. */
     public static final Duration CHECK_INTERVAL = Duration.ofDays(1);
 
-    public static final Duration LONGEST_REJECTED_INTERVAL = Duration.ofHours(1);
+    private static final Duration LONGEST_REJECTED_INTERVAL = Duration.ofHours(1);
 
     public static KeyState of(boolean checked, boolean rejected) {
         if (!checked) {

@@ -21,7 +21,7 @@ public record Shares(Basis basis, Map<String, Long> amounts) {
         STATED,
         /** The note or the bank's text left one choice. */
         ASSUMED,
-        /** The line may be other money. The check counts it, but it is no reason to refuse another line. */
+        /** The line may have paid something else. Its shares count toward the reference's sums, but never cause another line to be refused. */
         DOUBTFUL
     }
 
@@ -40,7 +40,9 @@ public record Shares(Basis basis, Map<String, Long> amounts) {
     public boolean fit(long line) {
         long left = line;
         for (long amount : amounts.values()) {
-            if (line > 0 ? amount <= 0 || amount > left : amount >= 0 || amount < left) {
+            boolean sameSign = amount != 0 && Long.signum(amount) == Long.signum(line);
+            // Unsigned, because Long.MIN_VALUE has no absolute value.
+            if (!sameSign || Long.compareUnsigned(Math.abs(amount), Math.abs(left)) > 0) {
                 return false;
             }
             left -= amount;

@@ -13,9 +13,12 @@ import java.time.Instant;
  */
 public record CallRules(Instant now, Instant restoredAt, Duration keyLifetime, Duration refundUnknown) {
 
+    /** Longer than any key lifetime. */
+    public static final Duration REFUND_UNKNOWN = Duration.ofHours(24);
+
     /** The default limits, for a database that was never restored. */
     public static CallRules at(Instant now) {
-        return new CallRules(now, Instant.MIN, Duration.ofHours(23), Duration.ofHours(24));
+        return new CallRules(now, Instant.MIN, Duration.ofHours(23), REFUND_UNKNOWN);
     }
 
     /** A restored database does not know whether it has sent such a call. */

@@ -5,14 +5,9 @@ import dev.paysaga.account.provider.domain.Snapshot.ReviewStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes when the provider's fraud review of a payment opens and closes. A review stops no call: the merchant decides. */
-public final class CardReviews {
+final class CardReviews {
 
     private CardReviews() {}
-
-    /** The snapshot to apply while reviews are turned off. A payment that has published one still follows it. */
-    public static Snapshot withoutNewReview(Snapshot shown, Payment payment) {
-        return payment.requireCard().review() == null ? shown.withReview(null) : shown;
-    }
 
     /** Call it after the snapshot's other events, which share a topic with this one. */
     static void apply(Snapshot shown, CardChange change) {

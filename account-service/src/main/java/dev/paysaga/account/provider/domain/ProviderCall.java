@@ -36,39 +36,6 @@ public sealed interface ProviderCall {
             implements ProviderCall {
         private static final String ORDER = "Order ";
 
-        public Start(
-                UUID id,
-                UUID orderId,
-                long amount,
-                String currency,
-                String description,
-                String returnUrl,
-                boolean anyMethod,
-                @Nullable String cancelUrl,
-                @Nullable String locale) {
-            this(id, orderId, amount, currency, description, returnUrl, anyMethod, cancelUrl, locale, null);
-        }
-
-        /** Without a purchase and a reference. */
-        public Start(
-                UUID id,
-                UUID orderId,
-                long amount,
-                String currency,
-                String description,
-                String returnUrl,
-                boolean anyMethod,
-                @Nullable String cancelUrl,
-                @Nullable String locale,
-                @Nullable UUID tag) {
-            this(id, orderId, amount, currency, description, returnUrl, anyMethod, cancelUrl, locale, tag, null, null);
-        }
-
-        /** A page for cards, without options. */
-        public Start(UUID id, UUID orderId, long amount, String currency, String description, String returnUrl) {
-            this(id, orderId, amount, currency, description, returnUrl, false, null, null);
-        }
-
         public static String describe(String orderNo) {
             return ORDER + orderNo;
         }
@@ -106,11 +73,5 @@ public sealed interface ProviderCall {
             String paymentRef,
             long amount,
             String currency,
-            @Nullable String refundNo) implements ProviderCall {
-
-        /** Without a number. */
-        public Refund(UUID id, String paymentRef, long amount, String currency) {
-            this(id, paymentRef, amount, currency, null);
-        }
-    }
+            @Nullable String refundNo) implements ProviderCall {}
 }

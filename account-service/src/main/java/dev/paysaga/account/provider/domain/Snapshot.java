@@ -40,93 +40,6 @@ public record Snapshot(
         disputes = List.copyOf(disputes);
     }
 
-    /** @deprecated use {@link #unpaid}, {@link #held} or {@link #captured(String, long, References, long)} */
-    @Deprecated(since = "0.8.0")
-    public Snapshot(
-            Status status,
-            String currency,
-            long total,
-            long captured,
-            @Nullable Instant captureBefore,
-            boolean expired,
-            @Nullable String declineCode,
-            References references,
-            List<Refund> refunds,
-            List<Dispute> disputes,
-            @Nullable Review review,
-            @Nullable Payer payer) {
-        this(
-                status,
-                currency,
-                total,
-                captured,
-                captureBefore,
-                expired,
-                declineCode,
-                references,
-                refunds,
-                disputes,
-                review,
-                payer,
-                null);
-    }
-
-    /** @deprecated use {@link #unpaid}, {@link #held} or {@link #captured(String, long, References, long)} */
-    @Deprecated(since = "0.8.0")
-    public Snapshot(
-            Status status,
-            String currency,
-            long total,
-            long captured,
-            @Nullable Instant captureBefore,
-            boolean expired,
-            @Nullable String declineCode,
-            References references,
-            List<Refund> refunds,
-            List<Dispute> disputes,
-            @Nullable Review review) {
-        this(
-                status,
-                currency,
-                total,
-                captured,
-                captureBefore,
-                expired,
-                declineCode,
-                references,
-                refunds,
-                disputes,
-                review,
-                null);
-    }
-
-    /** @deprecated use {@link #unpaid}, {@link #held} or {@link #captured(String, long, References, long)} */
-    @Deprecated(since = "0.8.0")
-    public Snapshot(
-            Status status,
-            String currency,
-            long total,
-            long captured,
-            @Nullable Instant captureBefore,
-            boolean expired,
-            @Nullable String declineCode,
-            References references,
-            List<Refund> refunds,
-            List<Dispute> disputes) {
-        this(
-                status,
-                currency,
-                total,
-                captured,
-                captureBefore,
-                expired,
-                declineCode,
-                references,
-                refunds,
-                disputes,
-                null);
-    }
-
     /**
      * Nothing is held or captured.
      *
@@ -300,42 +213,7 @@ public record Snapshot(
             @Nullable String balanceTransaction,
             @Nullable String failureBalanceTransaction,
             @Nullable String pendingReason,
-            @Nullable String refundNo) {
-
-        /** Without a number. */
-        public Refund(
-                String id,
-                @Nullable UUID callId,
-                long amount,
-                RefundStatus status,
-                @Nullable String failureReason,
-                @Nullable String balanceTransaction,
-                @Nullable String failureBalanceTransaction,
-                @Nullable String pendingReason) {
-            this(
-                    id,
-                    callId,
-                    amount,
-                    status,
-                    failureReason,
-                    balanceTransaction,
-                    failureBalanceTransaction,
-                    pendingReason,
-                    null);
-        }
-
-        /** Without a pending reason. */
-        public Refund(
-                String id,
-                @Nullable UUID callId,
-                long amount,
-                RefundStatus status,
-                @Nullable String failureReason,
-                @Nullable String balanceTransaction,
-                @Nullable String failureBalanceTransaction) {
-            this(id, callId, amount, status, failureReason, balanceTransaction, failureBalanceTransaction, null);
-        }
-    }
+            @Nullable String refundNo) {}
 
     /** @param reason the provider's own term for why it was closed, for display */
     public record Review(

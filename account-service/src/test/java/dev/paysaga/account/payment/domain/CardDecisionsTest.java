@@ -237,22 +237,6 @@ class CardDecisionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"held, ''", "reviewed, PaymentReviewed REJECTED"})
-    void with_reviews_off_only_a_published_one_is_followed(String given, String events) {
-        var story = new CardStory().play(given);
-        int before = story.decisions.size();
-        Snapshot shown = story.payment
-                .requireCard()
-                .snapshot()
-                .withReview(new Snapshot.Review("prv", Snapshot.ReviewStatus.REJECTED, null));
-
-        story.apply(CardSnapshots.on(
-                CardReviews.withoutNewReview(shown, story.payment), story.payment, story.accounts, story.now));
-
-        assertThat(story.eventsSince(before)).isEqualTo(events);
-    }
-
-    @ParameterizedTest
     @CsvSource({"reserve, false, , ", "checkout, true, https://shop.example/cart, de"})
     void the_page_is_requested_with_the_options_of_the_order(
             String given, boolean anyMethod, @Nullable String cancelUrl, @Nullable String locale) {
@@ -310,7 +294,8 @@ class CardDecisionsTest {
         Snapshot shown = story.payment
                 .requireCard()
                 .snapshot()
-                .with(new Snapshot.Refund("re_r", null, 300, Snapshot.RefundStatus.FAILED, "lost_card", null, null));
+                .with(new Snapshot.Refund(
+                        "re_r", null, 300, Snapshot.RefundStatus.FAILED, "lost_card", null, null, null, null));
 
         assertThat(CardSnapshots.on(shown, story.payment, story.accounts, story.now)
                         .events())

@@ -302,8 +302,8 @@ class RefundDebtsTest {
         play(steps);
         Snapshot last = Objects.requireNonNull(story.payment.requireCard().snapshot());
         Snapshot.Refund made = last.refunds().getLast();
-        var failed =
-                new Snapshot.Refund(made.id(), made.callId(), 300, Snapshot.RefundStatus.FAILED, reason, null, null);
+        var failed = new Snapshot.Refund(
+                made.id(), made.callId(), 300, Snapshot.RefundStatus.FAILED, reason, null, null, null, null);
 
         story.apply(CardSnapshots.on(last.with(failed), story.payment, story.accounts, story.now));
 

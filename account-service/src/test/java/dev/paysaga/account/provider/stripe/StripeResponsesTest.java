@@ -321,7 +321,7 @@ class StripeResponsesTest {
     void only_a_refund_that_is_too_small_can_never_have_executed(String code, String expected) {
         PaymentProvider provider =
                 responding(400, "{\"error\": {\"type\": \"invalid_request_error\", \"code\": \"" + code + "\"}}");
-        assertThat(provider.send(new ProviderCall.Refund(UUID.randomUUID(), "pi_1", 1, "EUR")))
+        assertThat(provider.send(new ProviderCall.Refund(UUID.randomUUID(), "pi_1", 1, "EUR", null)))
                 .hasFieldOrPropertyWithValue("code", expected);
     }
 
@@ -520,7 +520,18 @@ class StripeResponsesTest {
     void a_card_page_without_options_has_the_parameters_of_earlier_releases() {
         responding(200, PAGE)
                 .send(new ProviderCall.Start(
-                        UUID.randomUUID(), new UUID(0, 1), 1000, "EUR", "Order 1", "https://shop.example/"));
+                        UUID.randomUUID(),
+                        new UUID(0, 1),
+                        1000,
+                        "EUR",
+                        "Order 1",
+                        "https://shop.example/",
+                        false,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null));
 
         assertThat(lastForm.replace(new UUID(0, 1).toString(), "ID").split("&"))
                 .containsExactlyInAnyOrder(

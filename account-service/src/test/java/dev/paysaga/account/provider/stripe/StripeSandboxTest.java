@@ -147,7 +147,7 @@ class StripeSandboxTest extends StripeContract {
             """)
     void each_send_is_one_request_and_only_a_refusal_is_refused(
             SandboxFault fault, String first, long refunded, String second, long later) {
-        var refund = new ProviderCall.Refund(UUID.randomUUID(), payment(captured(TestCard.PAYS)), 300, EUR);
+        var refund = new ProviderCall.Refund(UUID.randomUUID(), payment(captured(TestCard.PAYS)), 300, EUR, null);
         account.failNext(Operation.REFUND, fault, Duration.ofHours(1));
 
         assertThat(describe(provider().send(refund))).isEqualTo(first);
@@ -182,7 +182,7 @@ class StripeSandboxTest extends StripeContract {
         Page page = open(start(amount, currency));
         String payment = hold(page);
         accepted(new ProviderCall.Capture(UUID.randomUUID(), payment, amount, currency));
-        accepted(new ProviderCall.Refund(UUID.randomUUID(), payment, amount, currency));
+        accepted(new ProviderCall.Refund(UUID.randomUUID(), payment, amount, currency, null));
         account.dispute(page.url(), sent);
 
         Books.Entry entry = account.books().payments().getFirst();
@@ -285,7 +285,7 @@ class StripeSandboxTest extends StripeContract {
     @CsvSource({"PAYS", "SLOW_REFUND"})
     void a_refund_that_staff_cancel_has_failed_at_the_merchants_request(TestCard card) throws ProviderFailure {
         Page page = captured(card);
-        accepted(new ProviderCall.Refund(UUID.randomUUID(), payment(page), 300, EUR));
+        accepted(new ProviderCall.Refund(UUID.randomUUID(), payment(page), 300, EUR, null));
         int changesBefore = changes(Instant.EPOCH).size();
 
         account.cancelRefund(page.url());
@@ -360,7 +360,18 @@ class StripeSandboxTest extends StripeContract {
     @Test
     void the_payment_carries_the_order_number() throws Exception {
         Page page = open(new ProviderCall.Start(
-                UUID.randomUUID(), UUID.randomUUID(), 1000, EUR, "Order T-2001", "https://shop.example/done"));
+                UUID.randomUUID(),
+                UUID.randomUUID(),
+                1000,
+                EUR,
+                "Order T-2001",
+                "https://shop.example/done",
+                false,
+                null,
+                null,
+                null,
+                null,
+                null));
         hold(page);
 
         JsonNode session = session(page);
@@ -377,7 +388,13 @@ class StripeSandboxTest extends StripeContract {
                 1000,
                 EUR,
                 "Order 1",
-                "https://shop.example/?a=%7Bb%7D&id=%7BCHECKOUT_SESSION_ID%7D"));
+                "https://shop.example/?a=%7Bb%7D&id=%7BCHECKOUT_SESSION_ID%7D",
+                false,
+                null,
+                null,
+                null,
+                null,
+                null));
 
         assertThat(request(page.url(), "card=4242424242424242").headers().firstValue("Location"))
                 .hasValue("https://shop.example/?a=%7Bb%7D&id=" + page.reference());
@@ -431,11 +448,11 @@ class StripeSandboxTest extends StripeContract {
         account.advance(Duration.ofDays(4));
         Snapshot processing = snapshot(page, Status.PROCESSING);
         var early = new ProviderCall.Refund(
-                UUID.randomUUID(), processing.references().payment(), 300, EUR);
+                UUID.randomUUID(), processing.references().payment(), 300, EUR, null);
         assertThat(describe(provider().send(early))).isEqualTo("refused");
 
         account.succeedDebit(page.url());
-        accepted(new ProviderCall.Refund(UUID.randomUUID(), early.paymentRef(), 300, EUR));
+        accepted(new ProviderCall.Refund(UUID.randomUUID(), early.paymentRef(), 300, EUR, null));
         account.returnDebit(page.url());
 
         Snapshot returned = after(processing, Status.CAPTURED);
@@ -452,7 +469,7 @@ class StripeSandboxTest extends StripeContract {
         account.pay(page.url(), TestMethod.IDEAL_NO_REFUND);
 
         assertThat(snapshot(page, Status.CAPTURED).payer()).isEqualTo(new Snapshot.Payer("ideal", "ing", "5264", null));
-        assertThat(provider().send(new ProviderCall.Refund(UUID.randomUUID(), payment(page), 1000, EUR)))
+        assertThat(provider().send(new ProviderCall.Refund(UUID.randomUUID(), payment(page), 1000, EUR, null)))
                 .hasFieldOrPropertyWithValue("code", "charge_not_refundable");
     }
 
@@ -494,7 +511,10 @@ class StripeSandboxTest extends StripeContract {
                 "https://shop.example/done",
                 false,
                 "https://shop.example/panier-thé",
-                tag));
+                tag,
+                null,
+                null,
+                null));
 
         assertThat(session(page).required("locale").asString(null)).isEqualTo(expected);
         assertThat(request(page.url(), null).body()).contains("href=\"https://shop.example/panier-th%C3%A9\"");
@@ -505,7 +525,19 @@ class StripeSandboxTest extends StripeContract {
     void the_key_of_a_page_is_spent_if_it_was_used_with_other_parameters() {
         ProviderCall.Start first = start(1000, EUR);
         open(first);
-        var changed = new ProviderCall.Start(first.id(), first.orderId(), 1000, EUR, "Order 2", first.returnUrl());
+        var changed = new ProviderCall.Start(
+                first.id(),
+                first.orderId(),
+                1000,
+                EUR,
+                "Order 2",
+                first.returnUrl(),
+                false,
+                null,
+                null,
+                null,
+                null,
+                null);
         assertThat(describe(provider().send(changed))).isEqualTo("spent");
     }
 
@@ -526,7 +558,7 @@ class StripeSandboxTest extends StripeContract {
     @Test
     void a_403_names_the_missing_permission() {
         Page page = captured(TestCard.DISPUTED);
-        var refund = new ProviderCall.Refund(UUID.randomUUID(), payment(page), 300, EUR);
+        var refund = new ProviderCall.Refund(UUID.randomUUID(), payment(page), 300, EUR, null);
         account.denyPermissions(Permission.DISPUTE_READ, Permission.CHARGE_WRITE);
 
         assertThatThrownBy(() -> provider().inquire(page.reference()))

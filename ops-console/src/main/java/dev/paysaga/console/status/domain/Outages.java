@@ -29,12 +29,6 @@ public final class Outages {
 
     private Set<String> down = Set.of();
 
-    /** @deprecated misses a restart between two checks; use {@link #record(Instant, Collection, Map)} */
-    @Deprecated(since = "0.8.0")
-    public List<String> record(Instant now, Collection<String> stopped) {
-        return record(now, stopped, Map.of());
-    }
-
     /**
      * Records one check.
      *

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The key of a provider account, as account-service states it.
  *
  * @param refusing whether the account cannot charge, or its payment pages keep being refused
- * @param refundsWait whether refunds wait for a working key; null from release 0.6.0
+ * @param refundsWait whether refunds wait for a working key
  */
 public record ProviderKey(
         UUID providerAccountId,
@@ -18,7 +18,7 @@ public record ProviderKey(
         String status,
         boolean keyRejected,
         boolean refusing,
-        @Nullable Boolean refundsWait) {
+        boolean refundsWait) {
 
     private static final Duration WRITE_OFF_LASTS = Duration.ofDays(1);
 
@@ -56,6 +56,6 @@ public record ProviderKey(
     }
 
     private boolean isNeeded() {
-        return isActive() || Boolean.TRUE.equals(refundsWait);
+        return isActive() || refundsWait;
     }
 }

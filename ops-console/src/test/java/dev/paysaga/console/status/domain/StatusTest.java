@@ -178,9 +178,8 @@ class StatusTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, true", "false, false", ", false"})
-    void a_disabled_accounts_rejected_key_needs_a_work_order_while_refunds_wait(
-            @Nullable Boolean refundsWait, boolean needed) {
+    @CsvSource({"true, true", "false, false"})
+    void a_disabled_accounts_rejected_key_needs_a_work_order_while_refunds_wait(boolean refundsWait, boolean needed) {
         var key = new ProviderKey(UUID.randomUUID(), "m", "DISABLED", true, false, refundsWait);
 
         assertThat(key.fails()).isEqualTo(needed);

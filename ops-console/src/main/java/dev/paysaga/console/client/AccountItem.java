@@ -1,4 +1,4 @@
-package dev.paysaga.console.finance;
+package dev.paysaga.console.client;
 
 import java.math.BigInteger;
 import java.util.List;

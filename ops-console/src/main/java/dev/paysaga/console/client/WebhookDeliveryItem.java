@@ -1,4 +1,4 @@
-package dev.paysaga.console.webhook;
+package dev.paysaga.console.client;
 
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.paysaga.console.finance;
+package dev.paysaga.console.client;
 
 import static java.math.BigInteger.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;

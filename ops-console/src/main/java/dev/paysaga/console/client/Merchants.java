@@ -1,7 +1,5 @@
-package dev.paysaga.console.setup;
+package dev.paysaga.console.client;
 
-import dev.paysaga.console.client.ServiceClient;
-import dev.paysaga.console.finance.AccountItem;
 import dev.paysaga.saga.Names;
 import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.Problem;
@@ -32,7 +30,7 @@ public final class Merchants {
     }
 
     /** The id of a merchant that may be new. */
-    static String id(String typed) {
+    public static String id(String typed) {
         String id = Names.normalized(typed);
         if (!Caller.isMerchantId(id) || SECRET.matcher(id).matches()) {
             throw Problem.of(
@@ -53,7 +51,7 @@ public final class Merchants {
         return id;
     }
 
-    List<AccountItem> accounts(String id) {
+    public List<AccountItem> accounts(String id) {
         return services.find("account", ACCOUNTS + "&merchantId=" + id, AccountItem.Page.class)
                 .accounts();
     }
