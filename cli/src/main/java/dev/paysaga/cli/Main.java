@@ -125,6 +125,8 @@ public final class Main {
             line.addSubcommand("bench", new NeedsJdkCommand("bench"));
         }
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        // picocli would replace "@name" with the words of that file, which it decodes leniently.
+        line.setExpandAtFiles(false);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof StackFailure && System.getenv("PAYSAGA_DEBUG") == null) {
                 command.getErr().println("paysaga: " + failure.getMessage());

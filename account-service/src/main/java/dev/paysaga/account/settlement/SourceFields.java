@@ -9,6 +9,7 @@ import dev.paysaga.statements.CsvMapping;
 import dev.paysaga.statements.Line;
 import dev.paysaga.statements.StatementException;
 import dev.paysaga.statements.StripeCategories;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -68,6 +69,19 @@ public final class SourceFields {
         } catch (DateTimeException e) {
             require(false, "zone", "must be a time zone such as Europe/Berlin");
             return ZoneOffset.UTC;
+        }
+    }
+
+    /** @return its canonical name; null if it is absent or empty */
+    @Nullable
+    String charset(@Nullable String typed) {
+        try {
+            return typed == null || typed.isBlank()
+                    ? null
+                    : Charset.forName(Names.normalized(typed)).name();
+        } catch (IllegalArgumentException e) {
+            require(false, "charset", "must be a charset such as windows-1252");
+            return null;
         }
     }
 

@@ -56,10 +56,10 @@ public final class SourceStore {
                 insert into statement_sources
                     (name, type, currency, account_numbers, start_date, zone, starts_at, opening_balance, opening_id, mapping,
                      provider_account_id, payout_text, pays_to, merchant_id, account_key, transit_account, fees_account, actor,
-                     unrelated_texts)
+                     unrelated_texts, charset)
                 values (:name, :type, :currency, :accountNumbers, :startDate, :zone, :startsAt, :openingBalance, :openingId, :mapping,
                         :providerAccountId, :payoutText, :paysTo, :merchantId, :account, :transitAccount, :feesAccount, :actor,
-                        :unrelatedTexts)
+                        :unrelatedTexts, :charset)
                 """)
                 .param("name", source.name())
                 .param("type", source.type().name())
@@ -71,6 +71,7 @@ public final class SourceStore {
                 .param("openingBalance", source.openingBalance())
                 .param("openingId", source.openingId())
                 .param("mapping", source.mapping())
+                .param("charset", source.charset())
                 .param("providerAccountId", source.providerAccountId())
                 .param("payoutText", source.payoutText())
                 .param("paysTo", source.paysTo())
@@ -92,7 +93,7 @@ public final class SourceStore {
                 """
                 update statement_sources
                 set account_numbers = ?, opening_balance = ?, mapping = ?, payout_text = ?, pays_to = ?, retired = ?, actor = ?,
-                    unrelated_texts = ?, version = version + 1
+                    unrelated_texts = ?, charset = ?, version = version + 1
                 where name = ? returning version
                 """,
                 Integer.class,
@@ -104,6 +105,7 @@ public final class SourceStore {
                 source.retired(),
                 actor,
                 source.unrelatedTexts().toArray(String[]::new),
+                source.charset(),
                 source.name()));
     }
 
@@ -142,6 +144,7 @@ public final class SourceStore {
                 ZoneId.of(row.getString("zone")),
                 row.getLong("opening_balance"),
                 row.getString("mapping"),
+                row.getString("charset"),
                 row.getObject("provider_account_id", UUID.class),
                 row.getString("payout_text"),
                 row.getString("pays_to"),

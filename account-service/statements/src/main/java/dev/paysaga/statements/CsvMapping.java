@@ -5,10 +5,6 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -107,19 +103,17 @@ public final class CsvMapping {
     final Map<String, Column> directions = new HashMap<>();
 
     /**
-     * @param json in UTF-8, UTF-16 or windows-1252
+     * @param json in UTF-8, or in UTF-16 with a byte order mark
      * @throws StatementException if a member is unknown, missing or invalid
      */
     public static CsvMapping parse(byte[] json) {
         require(json.length <= MAX_BYTES, "the file", "is larger than 64 KB");
-        try (Reader text = new TextFile(() -> new ByteArrayInputStream(json), null).open()) {
-            return new CsvMapping(JSON.readTree(text));
+        try {
+            return new CsvMapping(JSON.readTree(TextFile.decode(json, null)));
         } catch (JsonProcessingException e) {
             String line =
                     e.getLocation() == null ? "" : ", line " + e.getLocation().getLineNr();
             throw StatementException.malformed("mapping" + line, "invalid JSON: " + e.getOriginalMessage());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

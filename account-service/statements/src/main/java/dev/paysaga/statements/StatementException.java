@@ -10,6 +10,7 @@ public final class StatementException extends RuntimeException {
     public enum Reason {
         UNKNOWN_FORMAT,
         MALFORMED,
+        WRONG_CHARSET,
         MAPPING_NEEDED,
         MIXED_CURRENCIES;
 
@@ -32,6 +33,11 @@ public final class StatementException extends RuntimeException {
     /** @param file empty if it has no name */
     StatementException in(String file) {
         return file.isEmpty() ? this : new StatementException(reason, file + ", " + position, explanation);
+    }
+
+    /** The message without the reason's code. */
+    public String detail() {
+        return position + ": " + explanation;
     }
 
     String explanation() {

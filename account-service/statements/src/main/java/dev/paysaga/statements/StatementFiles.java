@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ public final class StatementFiles {
     private record Content(String sha256, long crc) {}
 
     private final @Nullable CsvMapping mapping;
+    private final @Nullable Charset charset;
     private final ZoneId zone;
     private final Runnable progress;
     private final Quota quota = new Quota();
@@ -55,11 +57,13 @@ public final class StatementFiles {
 
     /**
      * @param mapping used for CSV files
+     * @param charset overrides the mapping's
      * @param zone in which Stripe's times in UTC are dated
      * @param progress called before each block
      */
-    public StatementFiles(@Nullable CsvMapping mapping, ZoneId zone, Runnable progress) {
+    public StatementFiles(@Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone, Runnable progress) {
         this.mapping = mapping;
+        this.charset = charset;
         this.zone = zone;
         this.progress = progress;
     }
@@ -145,7 +149,7 @@ public final class StatementFiles {
             return;
         }
         try {
-            files.add(new File(current, StatementReader.read(bytes, mapping, zone, quota)));
+            files.add(new File(current, StatementReader.read(bytes, mapping, charset, zone, quota)));
         } catch (StatementException e) {
             if (e.reason() != Reason.UNKNOWN_FORMAT) {
                 throw e;

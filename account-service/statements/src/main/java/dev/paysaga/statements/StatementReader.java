@@ -4,6 +4,7 @@ import dev.paysaga.statements.StatementException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -37,14 +38,18 @@ public final class StatementReader {
      * @throws StatementException if the file is refused; an unbalanced statement is returned
      */
     public static List<Statement> read(byte[] content, @Nullable CsvMapping mapping) {
-        return read(content, mapping, ZoneOffset.UTC);
+        return read(content, mapping, null, ZoneOffset.UTC);
     }
 
-    /** @param zone in which Stripe's times in UTC are dated */
-    public static List<Statement> read(byte[] content, @Nullable CsvMapping mapping, ZoneId zone) {
+    /**
+     * @param charset overrides the mapping's
+     * @param zone in which Stripe's times in UTC are dated
+     */
+    public static List<Statement> read(
+            byte[] content, @Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone) {
         checkSize(content.length);
         try {
-            return read(() -> new ByteArrayInputStream(content), mapping, zone, new Quota());
+            return read(() -> new ByteArrayInputStream(content), mapping, charset, zone, new Quota());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -57,9 +62,26 @@ public final class StatementReader {
         }
     }
 
-    static List<Statement> read(TextFile.Bytes bytes, @Nullable CsvMapping mapping, ZoneId zone, Quota quota)
+    static List<Statement> read(
+            TextFile.Bytes bytes, @Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone, Quota quota)
             throws IOException {
-        var file = new TextFile(bytes, mapping == null ? null : mapping.charset);
+        var file = new TextFile(bytes, charset == null && mapping != null ? mapping.charset : charset);
+        List<Statement> statements;
+        try {
+            statements = parse(file, mapping, zone, quota);
+        } catch (StatementException e) {
+            // A file of another format, such as a PDF in a ZIP, need not be text.
+            if (e.reason() != Reason.UNKNOWN_FORMAT) {
+                file.verify();
+            }
+            throw e;
+        }
+        file.verify();
+        return statements;
+    }
+
+    private static List<Statement> parse(TextFile file, @Nullable CsvMapping mapping, ZoneId zone, Quota quota)
+            throws IOException {
         if (file.head().isBlank()) {
             throw new StatementException(Reason.UNKNOWN_FORMAT, "line 1", "the file is empty");
         }

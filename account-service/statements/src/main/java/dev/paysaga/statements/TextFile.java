@@ -1,78 +1,106 @@
 package dev.paysaga.statements;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.paysaga.statements.StatementException.Reason;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Matcher;
+import java.nio.charset.CodingErrorAction;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.XmlStreamReader;
 import org.jspecify.annotations.Nullable;
 
-/** A file with its detected encoding. It can be read several times. */
-final class TextFile {
+/** Text in the charset of its byte order mark or XML declaration, in the stated charset, or else in UTF-8. */
+public final class TextFile {
 
     interface Bytes {
         InputStream open() throws IOException;
     }
 
     private static final int HEAD_BYTES = 16 * 1024;
-    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-    private static final Pattern XML_ENCODING =
-            Pattern.compile("\\s*<\\?xml[^>]*encoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
+    private static final Pattern UNMARKED_UTF_16 = Pattern.compile("\\x00?([^\\x00]\\x00){3}");
+
+    /** Marks invalid bytes. Unlike U+FFFD, half of a surrogate pair occurs in no valid text. */
+    private static final char INVALID = '\uDC00';
+
+    /** XmlStreamReader's result for text without a declared encoding. No declaration that it can read names this one. */
+    private static final Charset NONE = Charset.forName("x-UTF-16LE-BOM");
 
     private final Bytes bytes;
-    private final int bomLength;
     private final Charset charset;
+    private final boolean marked;
     private final String head;
 
-    /** @param stated used unless the file has a byte order mark or an XML declaration */
     TextFile(Bytes bytes, @Nullable Charset stated) throws IOException {
         this.bytes = bytes;
         byte[] first;
-        try (InputStream in = bytes.open()) {
+        Charset own;
+        try (BOMInputStream in = withoutMark()) {
             first = in.readNBytes(HEAD_BYTES);
+            own = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : declared(first);
         }
-        String raw = new String(first, StandardCharsets.ISO_8859_1);
-        if (raw.startsWith("\u00FF\u00FE") || raw.startsWith("\u00FE\u00FF")) {
-            bomLength = 2;
-            charset = raw.charAt(0) == 0xFF ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
-        } else if (raw.startsWith("\u00EF\u00BB\u00BF")) {
-            bomLength = 3;
-            charset = utf8IfValid(bytes);
-        } else {
-            bomLength = 0;
-            charset = withoutBom(bytes, raw, stated);
+        // Some banks declare UTF-8 and write another charset, so the stated one can correct that.
+        marked = own != null && !(own.equals(UTF_8) && stated != null && invalidLine(UTF_8) > 0);
+        charset = own != null && marked ? own : stated == null ? UTF_8 : stated;
+        head = new String(first, charset);
+        if (UNMARKED_UTF_16.matcher(head).lookingAt()) {
+            throw wrongCharset(1, "the text looks like UTF-16 without a byte order mark (UTF-16LE or UTF-16BE)");
         }
-        head = new String(first, bomLength, first.length - bomLength, charset);
     }
 
-    private static Charset withoutBom(Bytes bytes, String raw, @Nullable Charset stated) throws IOException {
-        if (raw.matches("(?s)\\x00?([^\\x00]\\x00){3}.*")) {
-            return raw.charAt(0) == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+    /** @throws StatementException if the content is not text in its charset */
+    public static String decode(byte[] content, @Nullable Charset stated) {
+        try {
+            var file = new TextFile(() -> new ByteArrayInputStream(content), stated);
+            file.verify();
+            return IOUtils.toString(file.open());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        Matcher declaration = XML_ENCODING.matcher(raw);
-        if (!declaration.lookingAt()) {
-            return stated == null ? utf8IfValid(bytes) : stated;
-        }
-        String name = declaration.group(1);
-        if (!Charset.isSupported(name)) {
-            throw new Value(name, "line 1").malformed("is not a known encoding");
-        }
-        // This declaration was readable as single bytes, so a claim of UTF-16 is wrong.
-        return name.matches("(?i)utf.*") ? utf8IfValid(bytes) : Charset.forName(name);
     }
 
-    private static Charset utf8IfValid(Bytes bytes) throws IOException {
-        try (Reader in = new InputStreamReader(bytes.open(), StandardCharsets.UTF_8.newDecoder())) {
-            in.transferTo(Writer.nullWriter());
-            return StandardCharsets.UTF_8;
-        } catch (CharacterCodingException invalid) {
-            return WINDOWS_1252;
+    private static @Nullable Charset declared(byte[] first) {
+        String raw = new String(first, ISO_8859_1);
+        byte[] start = raw.stripLeading().getBytes(ISO_8859_1);
+        try (var xml =
+                XmlStreamReader.builder().setByteArray(start).setCharset(NONE).get()) {
+            Charset named = Charset.forName(xml.getEncoding());
+            if (named.equals(NONE)
+                    || (UNMARKED_UTF_16.matcher(raw).lookingAt()
+                            && !named.name().startsWith("UTF-16"))) {
+                return null;
+            }
+            // Real UTF-16 is reported with its byte order. Without one, the declaration was readable as single bytes.
+            return named.equals(UTF_16) ? UTF_8 : named;
+        } catch (IOException | IllegalArgumentException e) {
+            throw StatementException.malformed(
+                    "line 1", "the XML declaration is incomplete or names an unknown encoding");
+        }
+    }
+
+    /** Refuses invalid bytes, and UTF-8 that a stated charset would garble. */
+    void verify() throws IOException {
+        int line = invalidLine(charset);
+        if (line > 0) {
+            throw wrongCharset(line, "the text is not " + charset);
+        }
+        if (!marked && !charset.name().startsWith("UTF-") && invalidLine(UTF_8) == 0) {
+            line = firstLine(UTF_8, character -> character > 0x7F);
+            if (line > 0) {
+                throw wrongCharset(line, "the text is valid UTF-8, but the stated charset is " + charset);
+            }
         }
     }
 
@@ -81,10 +109,51 @@ final class TextFile {
         return head;
     }
 
-    /** Undecodable bytes become U+FFFD, which no amount or date accepts. */
+    /** What is read from this is valid only if {@link #verify} passes. */
     BufferedReader open() throws IOException {
-        InputStream in = bytes.open();
-        in.skipNBytes(bomLength);
-        return new BufferedReader(new InputStreamReader(in, charset));
+        return new BufferedReader(reader(charset));
+    }
+
+    private int invalidLine(Charset in) throws IOException {
+        return firstLine(in, character -> character == INVALID);
+    }
+
+    /** @return 0 if no character matches */
+    private int firstLine(Charset in, IntPredicate matches) throws IOException {
+        try (Reader text = reader(in)) {
+            char[] block = new char[8192];
+            char previous = 0;
+            int line = 1;
+            for (int length = text.read(block); length >= 0; length = text.read(block)) {
+                for (int i = 0; i < length; previous = block[i++]) {
+                    if (block[i] == '\r' || (block[i] == '\n' && previous != '\r')) {
+                        line++;
+                    } else if (matches.test(block[i]) && !Character.isHighSurrogate(previous)) {
+                        return line;
+                    }
+                }
+            }
+            return 0;
+        }
+    }
+
+    private Reader reader(Charset in) throws IOException {
+        return new InputStreamReader(
+                withoutMark(),
+                in.newDecoder()
+                        .onMalformedInput(CodingErrorAction.REPLACE)
+                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                        .replaceWith(String.valueOf(INVALID)));
+    }
+
+    private BOMInputStream withoutMark() throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(bytes.open())
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+    }
+
+    private static StatementException wrongCharset(int line, String cause) {
+        return new StatementException(Reason.WRONG_CHARSET, "line " + line, cause);
     }
 }

@@ -126,7 +126,7 @@ class StatementFilesTest {
     }
 
     private StatementFiles read(byte[] content) throws IOException {
-        var files = new StatementFiles(null, ZoneOffset.UTC, () -> {});
+        var files = new StatementFiles(null, null, ZoneOffset.UTC, () -> {});
         files.add("", Files.write(folder.resolve("upload"), content));
         return files;
     }

@@ -6,20 +6,24 @@ import static dev.paysaga.statements.Fixtures.assertRefused;
 import static dev.paysaga.statements.Fixtures.mapping;
 import static dev.paysaga.statements.Fixtures.one;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Detection, limits, and seeded properties of all formats. */
@@ -99,7 +103,7 @@ class StatementReaderTest {
                     camt + "</Stmt></BkToCstmrStmt></Document>",
                     mt940 + ":62F:C250101" + currency + "0,\n",
                     csv.toString())) {
-                assertThat(StatementReader.read(save(file, random), MAPPING))
+                assertThat(saveAndRead(file, random))
                         .as("seed %d: %s", seed, file)
                         .flatExtracting(Statement::lines)
                         .isEqualTo(expected);
@@ -130,10 +134,54 @@ class StatementReaderTest {
         }
     }
 
-    private static byte[] save(String file, Random random) {
-        String charset = pick(random, "UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252");
-        String bom = charset.startsWith("UTF") ? pick(random, "", "\uFEFF") : "";
-        return (bom + file.replace("\n", pick(random, "\n", "\r\n", "\r"))).getBytes(Charset.forName(charset));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Müller | windows-1252 |              | line 4: the text is not UTF-8
+            Müller | IBM850       | windows-1252 | line 4: the text is not windows-1252
+            Müller | UTF-8        | windows-1252 | line 4: the text is valid UTF-8, but the stated charset is windows-1252
+            Müller | UTF-16LE     |              | line 1: the text looks like UTF-16 without a byte order mark
+            Miller | UTF-16BE     | windows-1252 | line 1: the text looks like UTF-16 without a byte order mark
+            """)
+    void text_in_another_charset_is_refused_with_its_line(
+            String text, Charset written, @Nullable Charset stated, String message) {
+        assertThatThrownBy(() -> StatementReader.read(mt940(text).getBytes(written), null, stated, ZoneOffset.UTC))
+                .hasMessageStartingWith("wrong-charset: " + message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Müller, IBM850, IBM850",
+        "Łódź, windows-1250, windows-1250",
+        "Miller, UTF-8, windows-1252",
+        "\uD83D\uDC00 \uFFFD, UTF-8,"
+    })
+    void valid_text_is_read_unchanged(String text, Charset written, @Nullable Charset stated) {
+        assertThat(StatementReader.read(mt940(text).getBytes(written), null, stated, ZoneOffset.UTC))
+                .containsExactly(one(mt940(text)));
+    }
+
+    @Test
+    void a_declaration_of_utf_8_overrides_the_stated_charset() {
+        assertThat(StatementReader.read(
+                        CAMT.getBytes(StandardCharsets.UTF_8), null, StandardCharsets.ISO_8859_1, ZoneOffset.UTC))
+                .containsExactly(one(CAMT));
+    }
+
+    @Test
+    void a_binary_file_is_refused_for_its_format() {
+        assertThatThrownBy(() -> StatementReader.read("%PDF-1.7\n%âãÏÓ".getBytes(StandardCharsets.ISO_8859_1), null))
+                .hasMessageStartingWith("unknown-format");
+    }
+
+    private static String mt940(String text) {
+        return ":20:1\r\n:60F:C250101EUR0,\r:61:250101C1,NTRF\n:86:" + text + "\n:62F:C250101EUR1,\n";
+    }
+
+    private static List<Statement> saveAndRead(String file, Random random) {
+        Charset charset = Charset.forName(pick(random, "UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252"));
+        String bom = charset.name().startsWith("UTF") ? pick(random, "", "\uFEFF") : "";
+        byte[] bytes = (bom + file.replace("\n", pick(random, "\n", "\r\n", "\r"))).getBytes(charset);
+        return StatementReader.read(bytes, MAPPING, bom.isEmpty() ? charset : null, ZoneOffset.UTC);
     }
 
     private static byte[] damage(String file, Random random) {

@@ -84,7 +84,7 @@ class StripeCsvReaderTest {
                 "balance_transaction_id,%s,currency,gross,fee,net,reporting_category\nt,%s,usd,1,0,1,charge"
                         .formatted(column, time));
 
-        assertThat(StatementReader.read(Files.readAllBytes(file), null, zone)
+        assertThat(StatementReader.read(Files.readAllBytes(file), null, null, zone)
                         .getFirst()
                         .lines())
                 .extracting(Line::bookingDate)

@@ -1,8 +1,9 @@
 package dev.paysaga.cli.command;
 
 import dev.paysaga.cli.processes.StackFailure;
+import dev.paysaga.statements.StatementException;
+import dev.paysaga.statements.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -14,9 +15,9 @@ public final class OptionFile {
     /** Reads UTF-8, or UTF-16 with a byte order mark, which PowerShell writes. */
     public static String read(String option, Path file) {
         try {
-            byte[] bytes = Files.readAllBytes(file);
-            boolean utf16 = bytes.length > 0 && (bytes[0] & 0xFF) >= 0xFE;
-            return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+            return TextFile.decode(Files.readAllBytes(file), null);
+        } catch (StatementException e) {
+            throw new StackFailure("Cannot read " + option + ": " + e.detail() + ". Save " + file + " as UTF-8.", e);
         } catch (IOException e) {
             throw new StackFailure("Cannot read " + option + ": " + e, e);
         }

@@ -7,27 +7,23 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paysaga.statements.StatementException;
+import dev.paysaga.statements.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a file of events: JSON objects, one a line or indented, or a list of them; in UTF-8 or UTF-16, with or without a byte-order mark.
- */
+/** Reads a file of events: JSON objects, one a line or indented, or a list of them. */
 final class EventFile {
 
     /** All events are in memory before the first is published. */
     private static final int LARGEST = 16 << 20;
-
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private EventFile() {}
 
@@ -36,19 +32,29 @@ final class EventFile {
      *
      * @throws WrongEvent if one cannot be read; the message names its line and the reason
      */
-    public static <T> List<T> read(Path file, Function<ObjectNode, T> reader) throws IOException {
+    public static <T> List<T> read(Path file, @Nullable Charset charset, Function<ObjectNode, T> reader)
+            throws IOException {
         try (InputStream input = Files.newInputStream(file)) {
-            return read(input, reader);
+            return read(input, charset, reader);
         }
     }
 
     /** The same for a stream, which is read to its end first. */
-    static <T> List<T> read(InputStream input, Function<ObjectNode, T> reader) throws IOException {
+    static <T> List<T> read(InputStream input, @Nullable Charset charset, Function<ObjectNode, T> reader)
+            throws IOException {
         byte[] bytes = input.readNBytes(LARGEST + 1);
         if (bytes.length > LARGEST) {
             throw new WrongEvent("at most " + (LARGEST >> 20) + " MiB are published at once: split the input");
         }
-        return parse(decode(bytes), reader);
+        return parse(decode(bytes, charset, ". Name its charset with --charset, or save it as UTF-8"), reader);
+    }
+
+    static String decode(byte[] bytes, @Nullable Charset charset, String advice) {
+        try {
+            return TextFile.decode(bytes, charset);
+        } catch (StatementException e) {
+            throw new WrongEvent(e.detail() + advice);
+        }
     }
 
     private static <T> List<T> parse(String text, Function<ObjectNode, T> reader) throws IOException {
@@ -110,27 +116,5 @@ final class EventFile {
         }
         // Jackson's advice to enable a feature is for programmers.
         return message.replaceFirst(": enable `.*", "");
-    }
-
-    /** Finds the encoding by the byte-order mark; without one, by the zero bytes of UTF-16 in the first characters of JSON. */
-    static String decode(byte[] bytes) {
-        Charset charset = StandardCharsets.UTF_8;
-        if (bytes.length >= 2) {
-            int first = bytes[0] & 0xFF;
-            int second = bytes[1] & 0xFF;
-            if (first == 0xFE && second == 0xFF || first == 0 && second != 0) {
-                charset = StandardCharsets.UTF_16BE;
-            } else if (first == 0xFF && second == 0xFE || first != 0 && second == 0) {
-                charset = StandardCharsets.UTF_16LE;
-            }
-        }
-        try {
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            throw new WrongEvent(
-                    "the file is not " + charset
-                            + ". An editor can save it again with the encoding UTF-8; a spreadsheet calls that \"CSV UTF-8\" or \"Unicode\"");
-        }
     }
 }

@@ -12,6 +12,7 @@ import dev.paysaga.events.Topics;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -50,6 +51,12 @@ public final class PublishCommand extends PaysagaCommand {
             paramLabel = "K",
             description = "The Kafka key for all events. Default: each event's own key.")
     private @Nullable String key;
+
+    @Option(
+            names = "--charset",
+            paramLabel = "NAME",
+            description = "The charset of input without a byte order mark. Default: UTF-8.")
+    private @Nullable Charset charset;
 
     @Option(names = "--no-wait", description = "Do not wait for the outcome.")
     private boolean noWait;
@@ -121,7 +128,9 @@ public final class PublishCommand extends PaysagaCommand {
                     }
                 });
         try {
-            return piped ? EventFile.read(System.in, events::read) : EventFile.read(file, events::read);
+            return piped
+                    ? EventFile.read(System.in, charset, events::read)
+                    : EventFile.read(file, charset, events::read);
         } catch (WrongEvent wrong) {
             throw new StackFailure(
                     (piped ? "Standard input" : file) + ", " + wrong.getMessage() + ". Nothing was published.", wrong);

@@ -193,7 +193,7 @@ public final class Tail implements AutoCloseable {
 
     private SpecificRecord decode(String topic, byte @Nullable [] value) {
         if (topic.equals(Topics.ORDER_REQUESTS) && value != null && value.length > 0 && value[0] != 0) {
-            return json.read(topic, EventFile.decode(value));
+            return json.read(topic, EventFile.decode(value, null, ""));
         }
         return wire.decode(value);
     }

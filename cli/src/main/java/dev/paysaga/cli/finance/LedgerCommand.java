@@ -2,7 +2,7 @@ package dev.paysaga.cli.finance;
 
 import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.command.OperatorCommand;
-import java.util.OptionalLong;
+import dev.paysaga.events.Amounts;
 
 /** A command that calls account-service. */
 abstract class LedgerCommand extends OperatorCommand {
@@ -11,10 +11,20 @@ abstract class LedgerCommand extends OperatorCommand {
         super("account", "the base URL of account-service");
     }
 
-    /** Digits alone, which the API reads as minor units and the console as major units. */
-    static OptionalLong wholeNumber(String typed) {
+    /** Refuses digits alone if they have two readings: the API counts minor units, and the console major units. */
+    final long balance(String option, String typed, String currency) {
+        long amount = amount(option, typed, currency);
         String number = typed.strip();
-        return number.matches("[+-]?\\d{1,15}") ? OptionalLong.of(Long.parseLong(number)) : OptionalLong.empty();
+        if (number.matches("[+-]?\\d{1,18}") && Long.parseLong(number) != amount) {
+            throw usageError("%s: %s is ambiguous. Enter %s or %s."
+                    .formatted(
+                            option,
+                            number,
+                            Amounts.majorUnits(amount, currency),
+                            Amounts.majorUnits(Long.parseLong(number), currency)));
+        }
+        note("Read " + option + " as " + Amounts.format(amount, currency) + ".");
+        return amount;
     }
 
     final LedgerClient ledger() {

@@ -41,6 +41,9 @@ public final class SourcesCommand extends PaysagaCommand {
         if (source.hasNonNull("paysTo")) {
             notes.add("pays to " + source.path("paysTo").asText());
         }
+        if (source.hasNonNull("charset")) {
+            notes.add(source.path("charset").asText());
+        }
         source.path("unrelatedTexts").forEach(text -> notes.add("unrelated: " + text.asText()));
         if (source.path("retired").asBoolean()) {
             notes.add("retired");
@@ -93,6 +96,12 @@ public final class SourcesCommand extends PaysagaCommand {
         private @Nullable Path mapping;
 
         @Option(
+                names = "--charset",
+                paramLabel = "NAME",
+                description = "The charset of its files, such as windows-1252; '' removes it. Default: UTF-8.")
+        private @Nullable String charset;
+
+        @Option(
                 names = "--pays-to",
                 paramLabel = "NAME",
                 description = "For a provider: the bank source that receives its payouts.")
@@ -116,27 +125,15 @@ public final class SourcesCommand extends PaysagaCommand {
         final Map<String, @Nullable Object> settings(String currency) {
             var body = new HashMap<String, @Nullable Object>();
             body.put("accountNumbers", accountNumbers);
-            body.put("openingBalance", opening == null ? null : openingBalance(opening, currency));
+            body.put("openingBalance", opening == null ? null : balance("--opening", opening, currency));
             body.put("mapping", mapping == null ? null : OptionFile.read("--mapping", mapping));
             body.put("paysTo", paysTo);
             body.put("payoutText", payoutText);
             body.put("unrelatedTexts", unrelatedTexts);
-            return body;
-        }
-
-        /** It is posted, and no statement has checked it yet, so a number with two readings is refused. */
-        private long openingBalance(String typed, String currency) {
-            long amount = amount("--opening", typed, currency);
-            long asMinorUnits = wholeNumber(typed).orElse(amount);
-            if (asMinorUnits != amount) {
-                throw usageError("--opening: %s is ambiguous. Enter %s or %s."
-                        .formatted(
-                                typed.strip(),
-                                Amounts.majorUnits(amount, currency),
-                                Amounts.majorUnits(asMinorUnits, currency)));
+            if (charset != null) {
+                body.put("charset", charset);
             }
-            note("Read --opening as " + Amounts.format(amount, currency) + ".");
-            return amount;
+            return body;
         }
 
         final int report(Answer response) {

@@ -3,7 +3,7 @@ package dev.paysaga.cli.finance;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.cli.client.LedgerClient;
 import dev.paysaga.cli.processes.StackFailure;
-import dev.paysaga.events.Amounts;
+import dev.paysaga.statements.StatementException;
 import dev.paysaga.statements.StatementReader;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -69,19 +69,18 @@ final class StatementsImportCommand extends LedgerCommand {
         JsonNode settings = ledger.get(LedgerClient.source(source));
         Long balance = closing == null
                 ? null
-                : closingBalance(closing, settings.path("currency").asText());
+                : balance("--closing", closing, settings.path("currency").asText());
         // The service refuses a bank's file by itself. It stores a provider's, because one period can take several
         // reports.
         boolean canDiffer = settings.path("type").asText().equals("PROVIDER")
                 && (balance != null || settings.hasNonNull("mapping"));
         if (canDiffer && !dryRun && !acceptDifference) {
-            ImportText.difference(ledger.importFiles(source, content, balance, date, true))
-                    .ifPresent(difference -> {
-                        throw new StackFailure("Nothing was stored. " + difference
-                                + " To store the file anyway, add --accept-difference.");
-                    });
+            ImportText.difference(upload(ledger, content, balance, true)).ifPresent(difference -> {
+                throw new StackFailure(
+                        "Nothing was stored. " + difference + " To store the file anyway, add --accept-difference.");
+            });
         }
-        JsonNode result = ledger.importFiles(source, content, balance, date, dryRun);
+        JsonNode result = upload(ledger, content, balance, dryRun);
         if (json) {
             out.println(result.toPrettyString());
         } else {
@@ -90,14 +89,14 @@ final class StatementsImportCommand extends LedgerCommand {
         return 0;
     }
 
-    /** Digits alone are minor units, as scripts for release 0.3.0 pass them. */
-    private long closingBalance(String typed, String currency) {
-        long balance = wholeNumber(typed).orElseGet(() -> amount("--closing", typed, currency));
-        boolean ambiguous = wholeNumber(typed).isPresent()
-                && Amounts.majorUnits(balance, currency).scale() > 0
-                && balance != 0;
-        note("Read --closing as " + Amounts.format(balance, currency)
-                + (ambiguous ? ": a number without decimals counts in minor units." : "."));
-        return balance;
+    private JsonNode upload(
+            LedgerClient ledger, List<Map.Entry<String, byte[]>> content, @Nullable Long balance, boolean preview) {
+        try {
+            return ledger.importFiles(source, content, balance, date, preview);
+        } catch (StackFailure e) {
+            throw String.valueOf(e.getMessage()).contains(StatementException.Reason.WRONG_CHARSET.code() + ":")
+                    ? new StackFailure(e.getMessage() + " Use: sources change " + source + " --charset NAME", e)
+                    : e;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.paysaga.cli.finance;
 
+import dev.paysaga.cli.command.OptionFile;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.StackFailure;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,12 @@ final class StatementsReadCommand extends PaysagaCommand {
             description = "The time zone in which Stripe's times are dated. Default: UTC.")
     private ZoneId zone = ZoneOffset.UTC;
 
+    @Option(
+            names = "--charset",
+            paramLabel = "NAME",
+            description = "The charset of a file that does not name its own, such as windows-1252. Default: UTF-8.")
+    private @Nullable Charset charset;
+
     private final PrintStream terminal;
 
     StatementsReadCommand() {
@@ -77,21 +85,24 @@ final class StatementsReadCommand extends PaysagaCommand {
         Path beside = Path.of(file + ".mapping.json");
         Path mappingFile = mapping == null && Files.exists(beside) ? beside : mapping;
         try {
-            CsvMapping columns =
-                    mappingFile == null ? null : CsvMapping.parse(bytes(mappingFile, CsvMapping.MAX_BYTES));
+            CsvMapping columns = mappingFile == null
+                    ? null
+                    : CsvMapping.parse(OptionFile.read("--mapping", mappingFile).getBytes(StandardCharsets.UTF_8));
             // A pipe can be read only once.
             if (!Files.isRegularFile(file)) {
-                return StatementReader.read(bytes(file, StatementReader.MAX_BYTES), columns, zone);
+                return StatementReader.read(bytes(file, StatementReader.MAX_BYTES), columns, charset, zone);
             }
-            var content = new StatementFiles(columns, zone, () -> {});
+            var content = new StatementFiles(columns, charset, zone, () -> {});
             content.add("", file);
             List<StatementFiles.File> files = content.files();
             content.skipped().forEach(skipped -> note("Skipped " + skipped));
             return files.stream().flatMap(each -> each.statements().stream()).toList();
         } catch (StatementException e) {
-            String hint = e.reason() == StatementException.Reason.MAPPING_NEEDED
-                    ? ". Pass --mapping or create " + beside + "; see docs/finance/statements.md."
-                    : "";
+            String hint = switch (e.reason()) {
+                case MAPPING_NEEDED -> ". Pass --mapping or create " + beside + "; see docs/finance/statements.md.";
+                case WRONG_CHARSET -> ". Name the file's charset with --charset, such as windows-1252 or UTF-8.";
+                default -> "";
+            };
             throw new StackFailure(file + ": " + e.getMessage() + hint, e);
         } catch (IOException e) {
             throw new StackFailure("Cannot read " + file + ": " + e, e);

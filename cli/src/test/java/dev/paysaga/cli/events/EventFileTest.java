@@ -37,8 +37,6 @@ class EventFileTest {
         "UTF-8,      \uFEFF",
         "UTF-16LE,   \uFEFF",
         "UTF-16BE,   \uFEFF",
-        "UTF-16LE,   ''",
-        "UTF-16BE,   ''",
     })
     void every_unicode_encoding_gives_the_same_events(String charset, String mark) throws IOException {
         assertThat(read(mark + FIRST + "\n" + SECOND + "\n", Charset.forName(charset)))
@@ -105,7 +103,10 @@ class EventFileTest {
 
     @Test
     void another_encoding_is_refused() {
-        assertThatThrownBy(() -> read(FIRST, StandardCharsets.ISO_8859_1)).hasMessageContaining("not UTF-8");
+        assertThatThrownBy(() -> read(FIRST, StandardCharsets.ISO_8859_1))
+                .hasMessageStartingWith("line 1: the text is not UTF-8. Name its charset with --charset");
+        assertThatThrownBy(() -> read(FIRST, StandardCharsets.UTF_16LE))
+                .hasMessageContaining("UTF-16 without a byte order mark");
     }
 
     @Test
@@ -115,14 +116,14 @@ class EventFileTest {
             large.setLength((16 << 20) + 1);
         }
 
-        assertThatThrownBy(() -> EventFile.read(file, event -> event))
+        assertThatThrownBy(() -> EventFile.read(file, null, event -> event))
                 .hasMessageContaining("at most 16 MiB are published at once");
     }
 
     private List<String> read(String text, Charset charset) throws IOException {
         var json = new JsonEvents(new PaymentSaga());
         Path file = Files.write(folder.resolve("orders.json"), text.getBytes(charset));
-        return EventFile.read(file, event -> (OrderRequested) json.read(Topics.ORDER_REQUESTS, event)).stream()
+        return EventFile.read(file, null, event -> (OrderRequested) json.read(Topics.ORDER_REQUESTS, event)).stream()
                 .map(order -> order.getOutTradeNo() + " "
                         + order.getLines().getFirst().getSku())
                 .toList();

@@ -74,7 +74,7 @@ class FinanceCommandsTest {
     @CsvSource(delimiter = '|', textBlock = """
             statements import FILE --source main                                   | /main/imports?dryRun=false content
             statements import FILE --source main --dry-run                         | /main/imports?dryRun=true content
-            statements import FILE --source main --closing 3672 --date 2025-12-31  | &closing=3672&date=2025-12-31 content
+            statements import FILE --source main --closing 36.72 --date 2025-12-31 | &closing=3672&date=2025-12-31 content
             statements import FILE --source main --closing 36,72 --date 2025-12-31 | &closing=3672&date=2025-12-31 content
             statements import FILE FILE --source main                              | filename*=UTF-8
             sources change main --unrelated Rent --unrelated Pay,roll              | "unrelatedTexts":["Rent","Pay,roll"]
@@ -85,6 +85,7 @@ class FinanceCommandsTest {
             statements imports --source main                                       | /v1/statement-sources/main/imports?limit=
             statements reverse 0-0-0-0-1 --source main --note wrong                | /main/imports/00000000-0000-0000-0000-000000000001/reversal {
             statements reverse 0-0-0-0-1 --source main --note wrong --dry-run      | "dryRun":true
+            sources change main --charset cp850                                    | "charset":"cp850"
             sources change main --retired                                          | "retired":true
             sources change main --no-retired                                       | "retired":false
             journal --from 2025-12-01 --zone Europe/Berlin --format csv            | /journal?format=CSV&from=2025-12-01&zone=Europe%2FBerlin
@@ -100,6 +101,7 @@ class FinanceCommandsTest {
     @CsvSource(delimiter = '|', textBlock = """
             statements import FILE --source main --closing 1                       | go together
             statements import FILE --source main --closing 1,234 --date 2025-12-31 | is ambiguous
+            statements import FILE --source main --closing 1264 --date 2025-12-31  | Enter 1264.00 or 12.64
             statements import FILE.absent --source main                            | no such file
             sources create main --currency EUR --start 2025-12-22 --opening 1000   | Enter 1000.00 or 10.00
             account-statement shop                                                 | MERCHANT/ACCOUNT
@@ -171,10 +173,10 @@ class FinanceCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            97                     | -9603 | 1 | true       | 0.97 EUR
-            97 --accept-difference | -9603 | 0 | false      | 0.97 EUR
-            97 --dry-run           | -9603 | 0 | true       | 0.97 EUR
-            97.00                  |     0 | 0 | true false | 97.00 EUR
+            0.97                     | -9603 | 1 | true       | 0.97 EUR
+            0.97 --accept-difference | -9603 | 0 | false      | 0.97 EUR
+            0.97 --dry-run           | -9603 | 0 | true       | 0.97 EUR
+            97.00                    |     0 | 0 | true false | 97.00 EUR
             """)
     void a_closing_balance_is_shown_as_read_and_checked_before_a_providers_file_is_stored(
             String closing, long gap, int code, String dryRuns, String read) {

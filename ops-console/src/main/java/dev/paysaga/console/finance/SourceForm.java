@@ -30,6 +30,7 @@ public record SourceForm(Map<String, String> fields) {
                 "openingBalance",
                 Amounts.majorUnits(source.openingBalance(), source.currency()).toPlainString());
         fields.put("mapping", Objects.requireNonNullElse(source.mapping(), ""));
+        fields.put("charset", Objects.requireNonNullElse(source.charset(), ""));
         fields.put("payoutText", Objects.requireNonNullElse(source.payoutText(), ""));
         fields.put("paysTo", Objects.requireNonNullElse(source.paysTo(), ""));
         fields.put("unrelatedTexts", String.join("\n", Objects.requireNonNullElse(source.unrelatedTexts(), List.of())));
@@ -45,7 +46,9 @@ public record SourceForm(Map<String, String> fields) {
     Map<String, Object> creation() {
         String currency = currency();
         var body = new LinkedHashMap<String, Object>();
-        Stream.concat(Stream.of("name", "type", "startDate", "providerAccountId", "merchantId"), CHANGEABLE.stream())
+        Stream.concat(
+                        Stream.of("name", "type", "startDate", "providerAccountId", "merchantId", "charset"),
+                        CHANGEABLE.stream())
                 .filter(field -> !get(field).isEmpty())
                 .forEach(field -> body.put(field, get(field)));
         body.put("currency", currency);
@@ -67,6 +70,10 @@ public record SourceForm(Map<String, String> fields) {
         body.put("accountNumbers", accountNumbers());
         if (fields.containsKey("unrelatedTexts")) {
             body.put("unrelatedTexts", get("unrelatedTexts").lines().toList());
+        }
+        // Only if changed: account-service 0.8.0 refuses the member during a rolling upgrade.
+        if (fields.containsKey("charset") && !get("charset").equals(Objects.requireNonNullElse(source.charset(), ""))) {
+            body.put("charset", get("charset"));
         }
         body.put("retired", !get("retired").isEmpty());
         long openingBalance = openingBalance(source.currency());

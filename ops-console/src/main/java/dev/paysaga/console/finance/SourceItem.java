@@ -14,6 +14,7 @@ public record SourceItem(
         String zone,
         long openingBalance,
         @Nullable String mapping,
+        @Nullable String charset,
         @Nullable String providerAccountId,
         @Nullable String payoutText,
         @Nullable String paysTo,

@@ -33,6 +33,7 @@ class MoneyFormsTest {
             null,
             null,
             null,
+            null,
             List.of(),
             false);
 

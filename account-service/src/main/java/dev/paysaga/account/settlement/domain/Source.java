@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param openingBalance at the beginning of {@code startDate}
  * @param mapping the JSON text of its CSV column mapping
+ * @param charset of files that do not name their own; null for the mapping's, or else UTF-8
  * @param providerAccountId null for a bank, and for a provider without an adapter
  * @param payoutText what the bank's lines of this provider's payouts contain
  * @param paysTo the bank source that receives the payouts
@@ -38,6 +39,7 @@ public record Source(
         ZoneId zone,
         long openingBalance,
         @Nullable String mapping,
+        @Nullable String charset,
         @Nullable UUID providerAccountId,
         @Nullable String payoutText,
         @Nullable String paysTo,
@@ -119,6 +121,7 @@ public record Source(
                 zone,
                 amount,
                 mapping,
+                charset,
                 providerAccountId,
                 payoutText,
                 paysTo,

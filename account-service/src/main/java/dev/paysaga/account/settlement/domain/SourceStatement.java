@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param skipped the number of other lines
  * @param earlier the skipped lines from before the start, dated at the statement's end
- * @param layout its format, and for other CSV its mapping. Only within one layout does a line always have the same text
+ * @param layout its format and charset, and for other CSV its mapping. Only within one layout does a line always have the same text
  * @param follows whether it begins with an intermediate balance, and its previous page is not in the file
  * @param continued whether it ends with an intermediate balance, and its next page is not in the file
  * @param file the name of the file with its last page; empty if that has none
@@ -164,13 +164,20 @@ public record SourceStatement(
                                 line.bookingDate() instanceof LocalDate date && date.isBefore(source.startDate()))
                         .map(line -> dated(end, line))
                         .toList(),
-                statement.format()
-                        + (statement.format() == Statement.Format.MAPPED_CSV
-                                ? "/" + Objects.hashCode(source.mapping())
-                                : ""),
+                layout(source, statement.format()),
                 statement.page().follows(),
                 statement.page().continues() || statement.format() == Statement.Format.CAMT_052,
                 file);
+    }
+
+    /** Stored imports were read as UTF-8 or windows-1252 by default. Another charset can give their lines other texts. */
+    private static String layout(Source source, Statement.Format format) {
+        String charset = source.charset();
+        boolean sameTexts =
+                charset == null || charset.matches("UTF-.*|windows-1252") || format == Statement.Format.CAMT_052;
+        return format
+                + (format == Statement.Format.MAPPED_CSV ? "/" + Objects.hashCode(source.mapping()) : "")
+                + (sameTexts ? "" : "/" + charset);
     }
 
     /** The days whose stored lines it must be compared with. */

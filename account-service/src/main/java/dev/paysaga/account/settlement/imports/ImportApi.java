@@ -78,6 +78,7 @@ class ImportApi {
                 "409 statement-ambiguous",
                 "422 closing-balance-needed",
                 "422 malformed",
+                "422 wrong-charset",
                 "422 mapping-needed",
                 "422 mixed-currencies",
                 "422 no-statement",

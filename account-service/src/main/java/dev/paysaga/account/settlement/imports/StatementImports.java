@@ -18,6 +18,7 @@ import dev.paysaga.statements.StatementException;
 import dev.paysaga.statements.StatementFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -104,7 +105,8 @@ final class StatementImports {
                 ? CsvMapping.parse(json.getBytes(StandardCharsets.UTF_8))
                 : null;
         var pace = new BackgroundPace(properties.pauseFactor());
-        var files = new StatementFiles(mapping, source.zone(), pace::pause);
+        Charset charset = source.charset() instanceof String name ? Charset.forName(name) : null;
+        var files = new StatementFiles(mapping, charset, source.zone(), pace::pause);
         try {
             upload.readInto(files);
         } catch (IOException e) {

@@ -38,6 +38,7 @@ class BankHistoryTest {
             null,
             null,
             null,
+            null,
             List.of(),
             false);
 

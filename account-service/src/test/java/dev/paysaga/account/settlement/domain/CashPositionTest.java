@@ -37,6 +37,7 @@ class CashPositionTest {
             null,
             null,
             null,
+            null,
             List.of(),
             false);
 
@@ -121,6 +122,7 @@ class CashPositionTest {
                 DAY,
                 ZoneOffset.UTC,
                 0,
+                null,
                 null,
                 id,
                 null,

@@ -38,6 +38,7 @@ class GeneratedBankTest {
             null,
             null,
             null,
+            null,
             List.of(),
             false);
 

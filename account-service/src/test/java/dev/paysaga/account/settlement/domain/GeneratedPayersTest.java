@@ -48,6 +48,7 @@ class GeneratedPayersTest {
             null,
             null,
             null,
+            null,
             List.of(),
             false);
 

@@ -413,6 +413,7 @@ class MatchingTest {
                 ZoneOffset.UTC,
                 0,
                 null,
+                null,
                 providerAccount,
                 pays ? "STRIPE" : null,
                 pays ? "main" : null,

@@ -34,6 +34,7 @@ class StatementOrderTest {
             null,
             null,
             null,
+            null,
             List.of(),
             false);
 

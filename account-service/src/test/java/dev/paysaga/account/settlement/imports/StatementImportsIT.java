@@ -8,6 +8,7 @@ import dev.paysaga.sandbox.BankStatement;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -74,6 +75,33 @@ class StatementImportsIT extends SettlementTestBase {
                 .map(line -> line.path("text").asString())
                 .containsExactly("D-1", "R-1", "D-2", "D-3", "R-2", "D-4");
         assertThat(values(proofOfSource(bank, ""), "status", "stated")).isEqualTo("PROVEN 111000");
+    }
+
+    @Test
+    void a_file_is_read_in_the_charset_of_its_source_and_a_corrected_charset_adds_no_line_twice() {
+        createSources(0);
+        String file = mt940(0, 10, 0, "10 2500 Köln", "10 -2500 Bär");
+        byte[] saved = file.getBytes(Charset.forName("IBM850"));
+        String type = "application/octet-stream";
+        assertThat(json(send(bank, "", type, saved)).path("detail").asString())
+                .contains("wrong-charset: line 5", "Set the source's charset");
+        post(OPS, SOURCES + "/" + bank + "/changes", "{'charset': 'ansi?'}")
+                .expectStatus()
+                .isBadRequest();
+
+        post(OPS, SOURCES + "/" + bank + "/changes", "{'charset': 'cp1252'}")
+                .expectStatus()
+                .isOk();
+        assertThat(values(json(send(bank, "", type, saved)), "newLines")).isEqualTo("2");
+        assertThat(json(upload(bank, "", file)).path("detail").asString()).contains("is valid UTF-8");
+
+        post(OPS, SOURCES + "/" + bank + "/changes", "{'charset': 'IBM850'}")
+                .expectStatus()
+                .isOk();
+        assertThat(values(json(send(bank, "", type, saved)), "knownFile", "newLines"))
+                .isEqualTo("true 0");
+        send(bank, "", type, (file + "\n").getBytes(Charset.forName("IBM850")));
+        assertThat(lines(bank, "NEW")).hasSize(2);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,8 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
 
     private static final Set<String> GZIP = Set.of("gzip", "x-gzip");
 
+    private static final String ADVICE = "; send UTF-8, or name the charset in Content-Type";
+
     private final int limit;
 
     /** @param limit for the unpacked body; {@link BodyLimitFilter} comes before and limits the body as sent */
@@ -42,7 +45,7 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
             throws ServletException, IOException {
         MediaType type = json(request.getContentType());
         boolean packed = GZIP.contains(coding(request));
-        if (type == null || !packed && isUnicode(type.getCharset())) {
+        if (type == null || isInUnknownCoding(request)) {
             chain.doFilter(request, response);
             return;
         }
@@ -102,23 +105,32 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
         }
     }
 
-    private static boolean isUnicode(@Nullable Charset named) {
-        return named == null || named.name().startsWith("UTF-");
-    }
-
-    /**
-     * Valid UTF-8 is read as UTF-8, even if another charset was named: text in another charset is rarely valid UTF-8, unless it
-     * is ASCII in both. Jackson detects UTF-16 and UTF-32 itself.
-     */
+    /** Valid UTF-8 is read as UTF-8, even if another charset was named, because HTTP libraries add a default label. */
     private static byte[] inUtf8(byte[] body, @Nullable Charset named) {
-        if (named == null || isUnicode(named)) {
+        boolean marked = body.length > 1 && (body[0] == -1 && body[1] == -2 || body[0] == -2 && body[1] == -1);
+        Charset charset = marked ? StandardCharsets.UTF_16 : Objects.requireNonNullElse(named, StandardCharsets.UTF_8);
+        boolean wide = body.length > 1 && (body[0] == 0 || body[1] == 0);
+        if (wide && !charset.name().matches("UTF-(16|32).*")) {
+            throw new InvalidRequest("body", "looks like UTF-16 without a byte order mark" + ADVICE);
+        }
+        if (!wide && invalidLine(body, StandardCharsets.UTF_8) == 0) {
             return body;
         }
+        int line = invalidLine(body, charset);
+        if (line > 0) {
+            throw new InvalidRequest("body", "is not " + charset + " in line " + line + ADVICE);
+        }
+        return new String(body, charset).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** @return 0 if all bytes are valid */
+    private static int invalidLine(byte[] body, Charset charset) {
+        ByteBuffer bytes = ByteBuffer.wrap(body);
         try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body));
-            return body;
+            charset.newDecoder().decode(bytes);
+            return 0;
         } catch (CharacterCodingException e) {
-            return new String(body, named).getBytes(StandardCharsets.UTF_8);
+            return new String(body, 0, bytes.position(), charset).split("\n", -1).length;
         }
     }
 }

@@ -48,8 +48,6 @@ public final class JsonErrors {
             when refused.getCause() instanceof IllegalArgumentException reason && reason.getMessage() != null ->
                 "is not valid: " + reason.getMessage();
             case StreamReadException malformed when isDuplicate(malformed) -> "is given twice";
-            case StreamReadException malformed
-            when original(malformed).startsWith("Invalid UTF-8") -> "is not UTF-8" + place(malformed);
             case StreamReadException malformed -> "is not well-formed JSON" + place(malformed);
             default -> "is not valid";
         };

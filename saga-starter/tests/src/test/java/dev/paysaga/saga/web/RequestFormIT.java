@@ -59,7 +59,7 @@ final class RequestFormIT {
         "UTF-8, application/vnd.api+json; charset=ISO-8859-1",
         "windows-1252, application/json; charset=windows-1252",
         "UTF-16BE, application/json; charset=utf-16",
-        "UTF-16LE, application/json"
+        "UTF-16, application/json"
     })
     void a_name_is_read_as_it_was_written(Charset written, String label) throws Exception {
         HttpResponse<String> answer = post(NAMED.getBytes(written), "Content-Type", label);
@@ -67,13 +67,18 @@ final class RequestFormIT {
         assertThat(answer.body()).isEqualTo("Müsli 5€");
     }
 
-    @Test
-    void another_charset_without_a_label_is_named() throws Exception {
-        HttpResponse<String> answer =
-                post("{\"name\":\"Müsli\"}".getBytes(StandardCharsets.ISO_8859_1), "Content-Type", "application/json");
+    @ParameterizedTest
+    @CsvSource({
+        "ISO-8859-1, application/json, body is not UTF-8 in line 2",
+        "IBM850, application/json; charset=windows-1252, body is not windows-1252 in line 2",
+        "UTF-16LE, application/json, body looks like UTF-16"
+    })
+    void text_in_another_charset_than_the_label_is_refused(Charset written, String label, String message)
+            throws Exception {
+        HttpResponse<String> answer = post("{\n\"name\":\"Müsli\"}".getBytes(written), "Content-Type", label);
 
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("body is not UTF-8");
+        assertThat(answer.body()).contains(message, "charset in Content-Type");
     }
 
     @ParameterizedTest
