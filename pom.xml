@@ -67,6 +67,8 @@
         <pinot.version>1.5.0</pinot.version>
         <!-- Copies Pinot's jar without reading its POM, which names a further repository. -->
         <pinot.dependency-plugin.version>2.8</pinot.dependency-plugin.version>
+        <!-- For the command line. The services use the version that Spring Security brings. -->
+        <nimbus.version>10.10</nimbus.version>
         <jte.version>3.2.5</jte.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
 
@@ -301,6 +303,16 @@
                 <groupId>org.apache.kafka</groupId>
                 <artifactId>kafka_2.13</artifactId>
                 <version>${kafka.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.zeroturnaround</groupId>
+                <artifactId>zt-exec</artifactId>
+                <version>1.13.0</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.failsafe</groupId>
+                <artifactId>failsafe</artifactId>
+                <version>3.3.2</version>
             </dependency>
             <dependency>
                 <groupId>io.zonky.test</groupId>

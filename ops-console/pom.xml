@@ -28,6 +28,10 @@
             <artifactId>reconciliation</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.zeroturnaround</groupId>
+            <artifactId>zt-exec</artifactId>
+        </dependency>
+        <dependency>
             <groupId>gg.jte</groupId>
             <artifactId>jte-runtime</artifactId>
         </dependency>

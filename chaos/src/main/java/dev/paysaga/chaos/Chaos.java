@@ -240,7 +240,7 @@ public final class Chaos {
     }
 
     /**
-     * Disturbs one process after the other under load. Clients place only wallet orders that every release accepts.
+     * Disturbs one process after the other under load. Clients place only wallet orders.
      *
      * @param rate clients a second
      * @param fault the fault for the report, such as {@code killed}

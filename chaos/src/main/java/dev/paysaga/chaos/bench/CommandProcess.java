@@ -1,38 +1,45 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.StackFailure;
-import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.Writer;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.zeroturnaround.exec.ProcessExecutor;
+import org.zeroturnaround.exec.StartedProcess;
+import org.zeroturnaround.exec.stream.PumpStreamHandler;
 
 /** A process that a benchmark needs beside the stack. It ends when its input is closed. */
 final class CommandProcess implements AutoCloseable {
 
     private final String name;
-    private final Process process;
-    private final BufferedReader output;
-    private final StringBuilder text = new StringBuilder();
+    private final Duration limit;
+    private final StartedProcess process;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    /** @param limit after this time the process is ended */
-    CommandProcess(Duration limit, String name, ProcessBuilder program) {
+    /** @param limit after this time the process is ended, with its descendants */
+    CommandProcess(Duration limit, String name, ProcessExecutor program) {
         this.name = name;
-        try {
-            process = program.redirectErrorStream(true).start();
-        } catch (IOException e) {
-            throw new StackFailure("Cannot start " + name + ": " + e.getMessage(), e);
-        }
-        output = process.inputReader(StandardCharsets.UTF_8);
+        this.limit = limit;
+        process = Program.start(program.streams(new PumpStreamHandler(output) {
+            @Override
+            public void setProcessInputStream(OutputStream input) {
+                // The library would close it at once.
+            }
+        }));
         CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(process::destroyForcibly);
+                .execute(this::close);
     }
 
     /** A subcommand of {@code ./paysaga bench}, with both compilers. */
@@ -51,22 +58,11 @@ final class CommandProcess implements AutoCloseable {
                 "dev.paysaga.cli.Main",
                 "bench",
                 subcommand);
-        return new CommandProcess(limit, "bench " + subcommand, new ProcessBuilder(command));
-    }
-
-    /** Keeps reading, so that a full pipe cannot block the process. */
-    void discardOutput() {
-        Thread.ofPlatform().daemon().start(() -> {
-            try {
-                output.transferTo(Writer.nullWriter());
-            } catch (IOException ended) {
-                // closed with the process
-            }
-        });
+        return new CommandProcess(limit, "bench " + subcommand, new ProcessExecutor(command));
     }
 
     ProcessHandle handle() {
-        return process.toHandle();
+        return process.getProcess().toHandle();
     }
 
     /**
@@ -75,38 +71,40 @@ final class CommandProcess implements AutoCloseable {
      * @throws StackFailure if the process ends without it, with everything that it has printed
      */
     Matcher await(Pattern line) {
-        try {
-            for (String next = output.readLine(); next != null; next = output.readLine()) {
-                text.append(next).append(System.lineSeparator());
-                Matcher matcher = line.matcher(next);
-                if (matcher.matches()) {
-                    return matcher;
-                }
-            }
-        } catch (IOException e) {
-            text.append(e.getMessage());
-        }
-        throw new StackFailure(name + " ended early:" + System.lineSeparator() + text);
+        Await.holds(limit, () -> process.getFuture().isDone() || find(line).isPresent());
+        return find(line).orElseThrow(() -> failure("ended early"));
+    }
+
+    /** Ignores a last line that is still incomplete. */
+    private Optional<Matcher> find(Pattern line) {
+        String text = output.toString(StandardCharsets.UTF_8);
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .map(line::matcher)
+                .filter(Matcher::matches)
+                .findFirst();
     }
 
     /** Closes the input of the process, and waits until it has ended. */
     void end() {
         try {
-            process.getOutputStream().close();
-            output.lines().forEach(next -> text.append(next).append(System.lineSeparator()));
-            if (process.waitFor() != 0) {
-                throw new StackFailure(name + " failed:" + System.lineSeparator() + text);
-            }
+            process.getProcess().getOutputStream().close();
         } catch (IOException e) {
             throw new StackFailure("Cannot end " + name + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StackFailure("Interrupted.", e);
         }
+        if (!Await.holds(limit, process.getFuture()::isDone)
+                || process.getProcess().exitValue() != 0) {
+            throw failure("failed");
+        }
+    }
+
+    private StackFailure failure(String what) {
+        return new StackFailure(
+                name + " " + what + ":" + System.lineSeparator() + output.toString(StandardCharsets.UTF_8));
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        Program.kill(process);
     }
 }

@@ -1,5 +1,6 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.client.Http;
 import dev.paysaga.cli.processes.PaymentSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ public final class ConsoleClient implements AutoCloseable {
     private static final Pattern CSRF = Pattern.compile("name=\"_csrf\" value=\"([^\"]+)\"");
 
     private final URI address;
-    private final HttpClient http = HttpClient.newBuilder()
+    private final HttpClient http = Http.client()
             .cookieHandler(new CookieManager())
             .connectTimeout(TIMEOUT)
             .build();
@@ -63,7 +64,7 @@ public final class ConsoleClient implements AutoCloseable {
     private String send(HttpRequest.Builder request) {
         try {
             HttpResponse<String> response =
-                    http.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+                    Http.send(http, request.timeout(TIMEOUT), HttpResponse.BodyHandlers.ofString());
             boolean signedOut =
                     response.headers().firstValue("Location").orElse("").contains("/sign-in");
             if (response.statusCode() >= 400 || signedOut) {
@@ -72,9 +73,6 @@ public final class ConsoleClient implements AutoCloseable {
             return response.headers().firstValue("Location").orElse(response.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         }
     }
 

@@ -28,7 +28,6 @@ final class RunningYardstick implements AutoCloseable {
         this.system = system;
         this.process = new CommandProcess(LIMIT, "the yardstick " + yardstick, yardstick.create(system));
         URI address = URI.create("http://127.0.0.1:" + process.await(LISTENING).group(1));
-        process.discardOutput();
         this.shop = Shop.stocked(new Target(List.of(address), new Services(system), "", Map.of(), Map::of, false));
     }
 

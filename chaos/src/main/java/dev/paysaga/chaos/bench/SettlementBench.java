@@ -127,21 +127,7 @@ final class SettlementBench {
     private Timing settle(BankDeposits deposits, byte[] file) {
         String source = deposits.merchant();
         long began = System.nanoTime();
-        accepted(ledger.post(
-                SOURCES,
-                Map.of(
-                        "name",
-                        source,
-                        "type",
-                        "BANK",
-                        "currency",
-                        "EUR",
-                        "startDate",
-                        deposits.date().toString(),
-                        "accountNumbers",
-                        List.of(source),
-                        "merchantId",
-                        source)));
+        ledger.createBankSource(source, "EUR", deposits.date().toString(), source);
         accepted(ledger.post(
                 SOURCES + "/" + source + "/imports", "application/xml", HttpRequest.BodyPublishers.ofByteArray(file)));
         Duration imported = Duration.ofNanos(System.nanoTime() - began);

@@ -1,5 +1,6 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.client.Http;
 import dev.paysaga.cli.client.Merchant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,10 +32,8 @@ final class Shop {
     private final int products;
     private final String token;
     private final AtomicInteger turn = new AtomicInteger();
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
-            .build();
+    private final HttpClient http =
+            Http.client().connectTimeout(Duration.ofSeconds(5)).build();
 
     private Shop(Target target, String merchant, int products) {
         this(target, merchant, products, target.services().token(merchant, SCOPES));
@@ -120,15 +119,11 @@ final class Shop {
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", UUID.randomUUID().toString())
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofString(body));
         try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString());
+            return Http.send(http, request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException("POST " + path + " failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         }
     }
 }

@@ -66,7 +66,7 @@ public enum ClientTask {
         throw new AssertionError("the shares add up");
     }
 
-    /** Earlier releases take cancellations and refunds only over HTTP, and so does a cluster by default. */
+    /** By default, a cluster takes cancellations and refunds only over HTTP. */
     public ClientTask forAnyInstallation() {
         return switch (this) {
             case CANCEL_BY_KAFKA -> CANCEL;

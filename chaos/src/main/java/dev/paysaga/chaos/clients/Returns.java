@@ -23,7 +23,7 @@ public final class Returns {
 
     public enum Sender {
         SHOP_WITH_REPLACES,
-        /** A program for release 0.5.0. It knows only its own refunds. */
+        /** A shop that knows only its own refunds. */
         SHOP_WITHOUT_REPLACES,
         OPERATOR,
         DASHBOARD

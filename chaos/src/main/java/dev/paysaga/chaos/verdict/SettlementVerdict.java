@@ -71,21 +71,7 @@ public final class SettlementVerdict {
     /** The run's deposits came from no bank, so the bank source is limited to a merchant without any. */
     private void createSources() {
         String start = LocalDate.now(ZoneOffset.UTC).minusDays(2).toString();
-        accepted(ledger.post(
-                SOURCES,
-                Map.of(
-                        "name",
-                        bank,
-                        "type",
-                        "BANK",
-                        "currency",
-                        CURRENCY,
-                        "startDate",
-                        start,
-                        "accountNumbers",
-                        List.of(merchant),
-                        "merchantId",
-                        bank)));
+        ledger.createBankSource(bank, CURRENCY, start, merchant);
         accepted(ledger.post(
                 SOURCES,
                 Map.of(

@@ -6,6 +6,7 @@ import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.Probe;
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;

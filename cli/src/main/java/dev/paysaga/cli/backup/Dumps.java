@@ -2,6 +2,7 @@ package dev.paysaga.cli.backup;
 
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;

@@ -1,24 +1,19 @@
 package dev.paysaga.cli.backup;
 
+import dev.paysaga.cli.processes.Probe;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URI;
 
 /** The server that made a backup. A copy beside it would cancel its open orders at the provider, and send its webhooks again. */
 final class OriginalServer {
-
-    private static final int TIMEOUT_MILLIS = 10_000;
 
     private OriginalServer() {}
 
     /** Sends no credentials. A server that the domain no longer leads to is not found. */
     static void requireStopped(String publicUrl) {
         try {
-            var request = (HttpURLConnection)
-                    URI.create(publicUrl + "/v1/orders").toURL().openConnection();
-            request.setConnectTimeout(TIMEOUT_MILLIS);
-            request.setReadTimeout(TIMEOUT_MILLIS);
+            HttpURLConnection request = Probe.get(publicUrl + "/v1/orders");
             boolean running = request.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED
                     && String.valueOf(request.getContentType()).startsWith("application/problem+json");
             request.disconnect();

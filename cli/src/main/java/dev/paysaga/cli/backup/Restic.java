@@ -2,6 +2,7 @@ package dev.paysaga.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paysaga.cli.processes.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.zeroturnaround.exec.ProcessExecutor;
 
 /** The restic repository in a {@link Storage}. It encrypts, compresses and deduplicates the backups. */
 final class Restic {
@@ -89,7 +91,8 @@ final class Restic {
     /** Call it first. It fails soon if the storage is out of reach, whereas restic would retry a wrong secret for 15 minutes. */
     boolean isMissing() throws IOException, InterruptedException {
         storage.prepare();
-        Program probe = Program.run(command("cat", "config", "--no-lock"), environment(), patience);
+        Program probe = Program.run(
+                new ProcessExecutor(command("cat", "config", "--no-lock")).environment(environment()), patience);
         if (probe.exitCode() == WRONG_PASSWORD) {
             throw new WrongPassphrase();
         }

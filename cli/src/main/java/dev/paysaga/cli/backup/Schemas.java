@@ -1,12 +1,12 @@
 package dev.paysaga.cli.backup;
 
+import dev.paysaga.cli.client.Http;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -61,8 +61,7 @@ record Schemas(PaymentSystem system, Path file) {
     }
 
     private static byte[] send(String what, HttpRequest.Builder request) throws InterruptedException {
-        try (var http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (var http = Http.client().build()) {
             HttpResponse<byte[]> response =
                     http.send(request.timeout(Duration.ofMinutes(2)).build(), HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() >= 300) {

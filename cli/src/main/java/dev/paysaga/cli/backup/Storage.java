@@ -1,5 +1,6 @@
 package dev.paysaga.cli.backup;
 
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.nio.file.FileStore;

@@ -1,6 +1,7 @@
 package dev.paysaga.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 
@@ -11,6 +12,10 @@ import java.util.Map;
  * @param body JSON; a missing node if there is no body
  */
 public record Answer(int status, Map<String, List<String>> headers, JsonNode body) {
+
+    static Answer of(HttpResponse<String> response) {
+        return new Answer(response.statusCode(), response.headers().map(), Services.json(response.body()));
+    }
 
     /** Status 2xx. */
     public boolean ok() {

@@ -3,18 +3,23 @@ package dev.paysaga.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.apache.hc.client5.http.entity.mime.ByteArrayBody;
+import org.apache.hc.client5.http.entity.mime.FormBodyPartBuilder;
+import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
+import org.apache.hc.core5.http.HttpEntity;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's requests to a local or deployed account-service. */
@@ -40,6 +45,13 @@ public final class LedgerClient extends OperatorClient {
         return SOURCES + "/" + encode(name.strip());
     }
 
+    /** Creates a bank source that is limited to the merchant of the same name. */
+    public void createBankSource(String name, String currency, String startDate, String accountNumber) {
+        var source = new HashMap<String, Object>(Map.of("name", name, "type", "BANK", "merchantId", name));
+        source.putAll(Map.of("currency", currency, "startDate", startDate, "accountNumbers", List.of(accountNumber)));
+        accepted(post(SOURCES, source));
+    }
+
     public JsonNode importFile(
             String source, byte[] file, @Nullable Long closing, @Nullable LocalDate date, boolean dryRun) {
         return importFiles(source, List.of(Map.entry("", file)), closing, date, dryRun);
@@ -60,16 +72,19 @@ public final class LedgerClient extends OperatorClient {
                     "application/octet-stream",
                     BodyPublishers.ofByteArray(files.getFirst().getValue())));
         }
-        String boundary = UUID.randomUUID().toString();
-        var body = new ArrayList<byte[]>();
-        for (Map.Entry<String, byte[]> file : files) {
-            body.add(("\r\n--" + boundary + "\r\nContent-Disposition: form-data; name=file; filename*=UTF-8''"
-                            + encode(file.getKey()).replace("+", "%20") + "\r\n\r\n")
-                    .getBytes(StandardCharsets.US_ASCII));
-            body.add(file.getValue());
+        var form = MultipartEntityBuilder.create();
+        // The library's own header loses names that are not ASCII.
+        files.forEach(file -> form.addPart(FormBodyPartBuilder.create(
+                        "file", new ByteArrayBody(file.getValue(), file.getKey()))
+                .setField("Content-Disposition", "form-data; name=file; filename*=UTF-8''" + encode(file.getKey()))
+                .build()));
+        var body = new ByteArrayOutputStream();
+        try (HttpEntity parts = form.build()) {
+            parts.writeTo(body);
+            return accepted(post(path, parts.getContentType(), BodyPublishers.ofByteArray(body.toByteArray())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        body.add(("\r\n--" + boundary + "--\r\n").getBytes(StandardCharsets.US_ASCII));
-        return accepted(post(path, "multipart/form-data; boundary=" + boundary, BodyPublishers.ofByteArrays(body)));
     }
 
     public JsonNode fetch(String source) {

@@ -63,27 +63,18 @@ public final class Merchant {
     public void openWallet(String accountId, String currency, long amount) {
         accepted(services.post("account", "/v1/accounts", account(accountId, "WALLET", currency), token));
         if (amount > 0) {
-            var deposit = new LinkedHashMap<String, Object>();
-            deposit.put("depositNo", "first-" + accountId);
-            deposit.put("amount", amount);
-            accepted(
-                    services.post("account", "/v1/accounts/" + accountId + "/deposits", Services.json(deposit), token));
+            String deposit = Services.json(Map.of("depositNo", "first-" + accountId, "amount", amount));
+            accepted(services.post("account", "/v1/accounts/" + accountId + "/deposits", deposit, token));
         }
     }
 
     private static String account(String accountId, String kind, String currency) {
-        var account = new LinkedHashMap<String, Object>();
-        account.put("accountId", accountId);
-        account.put("kind", kind);
-        account.put("currency", currency);
-        return Services.json(account);
+        return Services.json(Map.of("accountId", accountId, "kind", kind, "currency", currency));
     }
 
     /** Receives goods. */
     public void receive(String sku, String receiptNo, long quantity) {
-        var receipt = new LinkedHashMap<String, Object>();
-        receipt.put("receiptNo", receiptNo);
-        receipt.put("quantity", quantity);
+        var receipt = Map.of("receiptNo", receiptNo, "quantity", quantity);
         accepted(services.post("inventory", "/v1/stock/" + sku + "/receipts", Services.json(receipt), token));
     }
 
@@ -93,11 +84,7 @@ public final class Merchant {
      * @param quantity units found, or missing if negative
      */
     public void adjust(String sku, String adjustmentNo, long quantity, String reason) {
-        var adjustment = new LinkedHashMap<String, Object>();
-        adjustment.put("sku", sku);
-        adjustment.put("adjustmentNo", adjustmentNo);
-        adjustment.put("quantity", quantity);
-        adjustment.put("reason", reason);
+        var adjustment = Map.of("sku", sku, "adjustmentNo", adjustmentNo, "quantity", quantity, "reason", reason);
         accepted(services.post("inventory", "/v1/stock/adjustments", Services.json(adjustment), token));
     }
 
@@ -149,7 +136,7 @@ public final class Merchant {
         return services.post("order", "/v1/orders", body, token, key);
     }
 
-    /** Refunds money, with or without restock. It omits {@code replaces}, so every release accepts it. */
+    /** Refunds money, with or without restock. */
     public Answer refund(String orderId, String refundNo, long amount, Map<String, Long> restock) {
         return refund(orderId, refundNo, amount, restock, Map.of());
     }

@@ -31,10 +31,8 @@ import org.jspecify.annotations.Nullable;
 public class OperatorClient {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
-            .build();
+    private final HttpClient http =
+            Http.client().connectTimeout(Duration.ofSeconds(5)).build();
     private final String service;
     final URI address;
     final Supplier<String> token;
@@ -131,21 +129,17 @@ public class OperatorClient {
     }
 
     private Answer answer(HttpRequest.Builder request) {
-        HttpResponse<String> response = send(request, BodyHandlers.ofString());
-        return new Answer(response.statusCode(), response.headers().map(), Services.json(response.body()));
+        return Answer.of(send(request, BodyHandlers.ofString()));
     }
 
     private <T> HttpResponse<T> send(HttpRequest.Builder request, BodyHandler<T> body) {
         try {
-            return http.send(request.build(), body);
+            return Http.send(http, request, body);
         } catch (ConnectException e) {
             throw new StackFailure("Cannot connect to " + service + "-service at " + address + ".", e);
         } catch (IOException e) {
             throw new StackFailure(
                     service + "-service did not respond (" + e + "). It is safe to repeat the command.", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StackFailure("Interrupted", e);
         }
     }
 }

@@ -3,6 +3,9 @@ package dev.paysaga.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
 import dev.paysaga.cli.processes.PaymentSystem;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,12 +15,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +31,6 @@ public final class Services {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
-
-    /** The first pause before another attempt. Each further one is twice as long, up to a limit. */
-    private static final long SHORTEST_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
-
-    private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(4);
 
     /**
      * The number of concurrent requests for new orders; the others have a limit of their own, so that a cancellation does not wait for new
@@ -51,10 +48,8 @@ public final class Services {
     private final AtomicLong turn = new AtomicLong();
     private final Repeats repeats = new Repeats();
     private final Map<String, Semaphore> pools = new ConcurrentHashMap<>();
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
+    private final HttpClient http =
+            Http.client().connectTimeout(Duration.ofSeconds(2)).build();
 
     public Services(PaymentSystem system) {
         this(system, Map.of());
@@ -91,15 +86,15 @@ public final class Services {
     }
 
     /** Sends it to the next replica that accepts the connection. */
-    private HttpResponse<String> send(HttpRequest.Builder request, String service, String path)
-            throws IOException, InterruptedException {
+    private Answer send(HttpRequest.Builder request, String service, String path) throws IOException {
         int count = Math.max(1, replicas.getOrDefault(service, 1));
         long first = turn.getAndIncrement();
         for (int tried = 0; ; tried++) {
             long number = 1 + (first + tried) % count;
             URI replica = address(number == 1 ? service : service + "#" + number);
             try {
-                return http.send(request.uri(replica.resolve(path)).build(), HttpResponse.BodyHandlers.ofString());
+                return Answer.of(
+                        Http.send(http, request.uri(replica.resolve(path)), HttpResponse.BodyHandlers.ofString()));
             } catch (ConnectException refused) {
                 if (tried + 1 == count) {
                     throw refused;
@@ -123,18 +118,11 @@ public final class Services {
     public Answer attempt(
             String service, String method, String path, @Nullable String body, String token, @Nullable String key)
             throws IOException {
-        return attempt(service, method, path, body, token, key, Map.of());
+        return send(request(method, body, token, key), service, path);
     }
 
-    private Answer attempt(
-            String service,
-            String method,
-            String path,
-            @Nullable String body,
-            String token,
-            @Nullable String key,
-            Map<String, String> additional)
-            throws IOException {
+    private static HttpRequest.Builder request(
+            String method, @Nullable String body, String token, @Nullable String key) {
         HttpRequest.Builder request = HttpRequest.newBuilder()
                 .timeout(ATTEMPT_TIMEOUT)
                 .header("Authorization", "Bearer " + token)
@@ -147,14 +135,7 @@ public final class Services {
         if (key != null) {
             request.header("Idempotency-Key", key);
         }
-        additional.forEach(request::header);
-        try {
-            HttpResponse<String> response = send(request, service, path);
-            return new Answer(response.statusCode(), response.headers().map(), json(response.body()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return request;
     }
 
     /**
@@ -174,65 +155,73 @@ public final class Services {
     /** As {@link #post}, with this key and additional headers. */
     public Answer post(
             String service, String path, String body, String token, String key, Map<String, String> headers) {
-        return untilAnswered(service, "POST", path, body, token, key, headers);
+        HttpRequest.Builder request = request("POST", body, token, key);
+        headers.forEach(request::header);
+        return untilAnswered(service, "POST", path, request);
     }
 
     /** Sends a GET, and repeats it until there is a final answer. */
     public Answer get(String service, String path, String token) {
-        return untilAnswered(service, "GET", path, null, token, null, Map.of());
+        return untilAnswered(service, "GET", path, request("GET", null, token, null));
     }
 
-    private Answer untilAnswered(
-            String service,
-            String method,
-            String path,
-            @Nullable String body,
-            String token,
-            @Nullable String key,
-            Map<String, String> headers) {
+    private Answer untilAnswered(String service, String method, String path, HttpRequest.Builder request) {
         long begin = System.nanoTime();
         Semaphore pool = pool(service, method.equals("POST") && path.equals("/v1/orders"));
-        String last = "none";
-        var serverErrors = new LongSummaryStatistics();
+        var failures = new Failures();
+        // Pauses double from 50-100 ms to 2-4 s. They are random, so that clients that were refused together do not
+        // retry together.
+        RetryPolicy<Answer> policy = RetryPolicy.<Answer>builder()
+                .handle(IOException.class)
+                .handleResultIf(Services::isTemporary)
+                .withBackoff(Duration.ofMillis(75), Duration.ofSeconds(3))
+                .withJitter(1.0 / 3)
+                .withMaxRetries(-1)
+                .onFailedAttempt(attempt -> failures.add(attempt.getLastResult(), attempt.getLastException()))
+                .abortIf((answer, failure) -> System.nanoTime() - begin >= TIMEOUT.toNanos())
+                .build();
         try {
             if (pool.tryAcquire(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 try {
-                    long wait = SHORTEST_WAIT;
-                    while (System.nanoTime() - begin < TIMEOUT.toNanos()) {
-                        try {
-                            Answer answer = attempt(service, method, path, body, token, key, headers);
-                            if (!isTemporary(answer)) {
-                                repeats.answered(method, path, Duration.ofNanos(System.nanoTime() - begin));
-                                return answer;
-                            }
-                            repeats.add((answer.status() + " " + answer.problem()).strip());
-                            last = answer.toString();
-                            if (answer.status() == 500) {
-                                serverErrors.accept(System.nanoTime() - begin);
-                            } else {
-                                serverErrors = new LongSummaryStatistics();
-                            }
-                        } catch (IOException e) {
-                            repeats.add(e);
-                            last = e.toString();
-                            serverErrors = new LongSummaryStatistics();
-                        }
-                        // Random, so that clients that were refused together do not retry together.
-                        TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(wait / 2, wait));
-                        wait = Math.min(2 * wait, LONGEST_WAIT);
+                    Answer answer = Failsafe.with(policy).get(() -> send(request, service, path));
+                    if (!isTemporary(answer)) {
+                        repeats.answered(method, path, Duration.ofNanos(System.nanoTime() - begin));
+                        return answer;
                     }
                 } finally {
                     pool.release();
                 }
             }
+        } catch (FailsafeException e) {
+            // The last attempt had no response, or the pause was interrupted.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         repeats.gaveUp(method, path);
         throw new NoResponse(
                 method + " " + path + " of " + service + " had no response within " + TIMEOUT.toSeconds()
-                        + " s; the last attempt: " + last,
-                Duration.ofNanos(serverErrors.getCount() == 0 ? 0 : serverErrors.getMax() - serverErrors.getMin()));
+                        + " s; the last attempt: " + failures.last,
+                Duration.ofNanos(failures.serverErrorNanos));
+    }
+
+    /** The failed attempts of one request. */
+    private final class Failures {
+        private String last = "none";
+        private @Nullable Long firstServerError;
+        private long serverErrorNanos;
+
+        void add(@Nullable Answer answer, @Nullable Throwable failure) {
+            if (answer != null) {
+                repeats.add((answer.status() + " " + answer.problem()).strip());
+            } else if (failure instanceof IOException noAnswer) {
+                repeats.add(noAnswer);
+            }
+            last = String.valueOf(answer == null ? failure : answer);
+            long now = System.nanoTime();
+            firstServerError =
+                    answer != null && answer.status() == 500 ? Objects.requireNonNullElse(firstServerError, now) : null;
+            serverErrorNanos = firstServerError == null ? 0 : now - firstServerError;
+        }
     }
 
     private Semaphore pool(String service, boolean newOrder) {

@@ -1,6 +1,7 @@
 package dev.paysaga.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.cli.client.Http;
 import dev.paysaga.cli.client.OperatorClient;
 import dev.paysaga.cli.doctor.domain.Finding;
 import dev.paysaga.cli.doctor.domain.HostRules;
@@ -212,8 +213,7 @@ final class Checks {
     }
 
     static Finding providerClock(URI base) throws IOException, InterruptedException {
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient http = Http.client().build()) {
             Instant asked = Instant.now();
             String date = http.send(
                             HttpRequest.newBuilder(base)

@@ -2,6 +2,7 @@ package dev.paysaga.cli.doctor;
 
 import static dev.paysaga.cli.doctor.domain.Finding.failure;
 
+import dev.paysaga.cli.client.Http;
 import dev.paysaga.cli.doctor.domain.Finding;
 import dev.paysaga.cli.doctor.domain.HostRules;
 import dev.paysaga.cli.processes.StackFailure;
@@ -48,7 +49,7 @@ final class PublicAddress {
         if (!"https".equalsIgnoreCase(url.getScheme())) {
             return List.of(failure(url + " does not use TLS. Set PAYSAGA_PUBLIC_URL to an https:// address."));
         }
-        try (HttpClient http = HttpClient.newBuilder().sslContext(tls(extraCa)).build()) {
+        try (HttpClient http = Http.client().sslContext(tls(extraCa)).build()) {
             return probe(http, url, token);
         } catch (SSLException e) {
             return List.of(failure("No valid certificate at " + url + " (" + e.getMessage()

@@ -9,6 +9,7 @@ import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.events.CancelOrder;
 import dev.paysaga.events.CaptureOrder;
+import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.RefundOrder;
 import java.net.URLEncoder;
 import java.text.Normalizer;
@@ -55,38 +56,49 @@ final class FinalStatuses {
         }
         stalled = stalled || !Await.holds(TIMEOUT, () -> isAtRest(read(fields)));
         JsonNode order = read(fields);
-        String name = order.path("status").asText();
-        boolean canceled = order.hasNonNull("reason");
-        Status plain = new Status(
-                name, isAtRest(order) ? "" : "is " + name + ": not finished yet. Are all services running?", false);
         return switch (request) {
-            case CancelOrder cancel -> canceled ? plain : REJECTED_BEFORE;
-            case CaptureOrder capture -> ofPart(order.path("captures"), "captureNo", capture.getCaptureNo(), plain);
-            case RefundOrder refund ->
-                ofPart(
-                        get(fields, "/v1/orders/" + order.path("orderId").asText() + "/refunds")
-                                .path("refunds"),
-                        "refundNo",
-                        refund.getRefundNo(),
-                        plain);
-            default -> {
-                String reason = order.path("reason").asText();
-                if (canceled && !(cancellationIntended && reason.equals("CANCELED_BY_MERCHANT"))) {
-                    yield new Status(
-                            name,
-                            "is " + name + ": " + reason + ". "
-                                    + order.path("detail").asText(),
-                            true);
-                }
-                yield order.hasNonNull("nextAction")
-                        ? new Status(
-                                name,
-                                "is " + name + ": pay it at "
-                                        + order.at("/nextAction/url").asText(),
-                                false)
-                        : plain;
-            }
+            case OrderRequested placed -> ofNewOrder(order, cancellationIntended);
+            case CancelOrder cancel -> ofCancellation(order);
+            case CaptureOrder capture -> ofCapture(order, capture);
+            case RefundOrder refund -> ofRefund(order, refund, fields);
+            default ->
+                throw new IllegalArgumentException(
+                        "Not an order request: " + request.getSchema().getName());
         };
+    }
+
+    private static Status ofNewOrder(JsonNode order, boolean cancellationIntended) {
+        String reason = order.path("reason").asText();
+        if (order.hasNonNull("reason") && !(cancellationIntended && reason.equals("CANCELED_BY_MERCHANT"))) {
+            return remarked(order, reason + ". " + order.path("detail").asText(), true);
+        }
+        return order.hasNonNull("nextAction")
+                ? remarked(order, "pay it at " + order.at("/nextAction/url").asText(), false)
+                : plain(order);
+    }
+
+    private static Status ofCancellation(JsonNode order) {
+        return order.hasNonNull("reason") ? plain(order) : REJECTED_BEFORE;
+    }
+
+    private static Status ofCapture(JsonNode order, CaptureOrder capture) {
+        return ofPart(order.path("captures"), "captureNo", capture.getCaptureNo(), plain(order));
+    }
+
+    private Status ofRefund(JsonNode order, RefundOrder refund, ObjectNode fields) {
+        JsonNode refunds = get(fields, "/v1/orders/" + order.path("orderId").asText() + "/refunds");
+        return ofPart(refunds.path("refunds"), "refundNo", refund.getRefundNo(), plain(order));
+    }
+
+    private static Status plain(JsonNode order) {
+        return isAtRest(order)
+                ? new Status(order.path("status").asText(), "", false)
+                : remarked(order, "not finished yet. Are all services running?", false);
+    }
+
+    private static Status remarked(JsonNode order, String remark, boolean failed) {
+        String name = order.path("status").asText();
+        return new Status(name, "is " + name + ": " + remark, failed);
     }
 
     /** @param parts the order's captures or refunds */

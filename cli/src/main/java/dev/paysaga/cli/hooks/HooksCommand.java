@@ -1,5 +1,6 @@
 package dev.paysaga.cli.hooks;
 
+import dev.paysaga.cli.client.Http;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
@@ -51,7 +52,7 @@ public final class HooksCommand extends PaysagaCommand {
             description = "Forward each webhook unchanged, and respond with the target's status.")
     private @Nullable URI forwardTo;
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient http = Http.client().build();
 
     @Override
     public Integer call() throws InterruptedException {

@@ -39,8 +39,8 @@ public final class InFlight {
     private static final String RECOVERING =
             "select coalesce(sum(passed - next_offset), 0) from lane_positions where passed > next_offset";
 
-    /** Partitions that wait for events that Kafka has lost. A stack of 0.5.0 lacks the column. */
-    private static final String HELD = "select count(*) from lane_positions p where to_jsonb(p) ->> 'gap' is not null";
+    /** Partitions that wait for events that Kafka has lost. */
+    private static final String HELD = "select count(*) from lane_positions where gap is not null";
 
     /** Without those that wait behind another one about the same order, and those for endpoints that fail. */
     private static final String DUE_WEBHOOKS = """
@@ -53,15 +53,9 @@ public final class InFlight {
                                   and b.due_at is not null and b.seq < d.seq)
             """;
 
-    /**
-     * Without orders that wait for their payer, for a processing payment or, as AUTHORIZED (25), for their merchant. The outer query
-     * supplies the column that a stack of 0.3.0 lacks.
-     */
-    private static final String DEADLINES = """
-            select (select count(*) from orders
-                     where deadline_at is not null and action_url is null and not processing and state <> 25)
-              from (select false as processing) fallback
-            """;
+    /** Without orders that wait for their payer, for a processing payment or, as AUTHORIZED (25), for their merchant. */
+    private static final String DEADLINES =
+            "select count(*) from orders where deadline_at is not null and action_url is null and not processing and state <> 25";
 
     private static final String DUE_CARDS =
             "select count(*) from card_payments join provider_accounts using (provider_account_id) where due_at <= now()";

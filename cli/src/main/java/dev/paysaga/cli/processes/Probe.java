@@ -39,6 +39,14 @@ public final class Probe {
         }
     }
 
+    /** A GET without credentials. Unlike {@code HttpClient}, it starts no threads and loads no trust store for plain HTTP. */
+    public static HttpURLConnection get(String url) throws IOException {
+        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+        connection.setConnectTimeout(MILLIS);
+        connection.setReadTimeout(MILLIS);
+        return connection;
+    }
+
     /** Whether a GET is answered with 200. */
     public static boolean healthy(int port, String path) {
         return healthy("127.0.0.1", port, path);
@@ -46,10 +54,7 @@ public final class Probe {
 
     public static boolean healthy(String host, int port, String path) {
         try {
-            var connection = (HttpURLConnection)
-                    URI.create("http://" + host + ":" + port + path).toURL().openConnection();
-            connection.setConnectTimeout(MILLIS);
-            connection.setReadTimeout(MILLIS);
+            HttpURLConnection connection = get("http://" + host + ":" + port + path);
             int status = connection.getResponseCode();
             connection.disconnect();
             return status == HttpURLConnection.HTTP_OK;

@@ -1,8 +1,13 @@
 package dev.paysaga.cli.processes;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,15 +16,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.LinkedHashMap;
+import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Passwords, and the key pair for tokens. They are created at the first start, in a folder that only its owner can read. */
@@ -114,25 +117,22 @@ public final class Secrets {
      */
     public String token(String subject, @Nullable String merchant, List<String> scopes) {
         Instant now = Instant.now();
-        Map<String, Object> claims = new LinkedHashMap<>();
-        claims.put("sub", subject);
-        if (merchant != null) {
-            claims.put("merchant_id", merchant);
-        }
-        claims.put("scope", String.join(" ", scopes));
-        claims.put("iat", now.getEpochSecond());
-        claims.put("exp", now.plusSeconds(86_400).getEpochSecond());
+        var token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.RS256)
+                        .type(JOSEObjectType.JWT)
+                        .build(),
+                new JWTClaimsSet.Builder()
+                        .subject(subject)
+                        .claim("merchant_id", merchant)
+                        .claim("scope", String.join(" ", scopes))
+                        .issueTime(Date.from(now))
+                        .expirationTime(Date.from(now.plusSeconds(86_400)))
+                        .build());
         try {
-            var json = new ObjectMapper();
-            String unsigned = base64(json.writeValueAsBytes(Map.of("alg", "RS256", "typ", "JWT")))
-                    + "."
-                    + base64(json.writeValueAsBytes(claims));
-            Signature signature = Signature.getInstance("SHA256withRSA");
             publicKey();
-            signature.initSign(privateKey());
-            signature.update(unsigned.getBytes(StandardCharsets.US_ASCII));
-            return unsigned + "." + base64(signature.sign());
-        } catch (GeneralSecurityException | IOException e) {
+            token.sign(new RSASSASigner(privateKey()));
+            return token.serialize();
+        } catch (GeneralSecurityException | JOSEException e) {
             throw new StackFailure("Cannot sign a token with " + folder.resolve(PRIVATE) + ": " + e.getMessage(), e);
         }
     }
@@ -141,10 +141,6 @@ public final class Secrets {
         byte[] der =
                 Base64.getMimeDecoder().decode(read(folder.resolve(PRIVATE)).replaceAll("-----[A-Z ]+-----", ""));
         return (RSAPrivateCrtKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(der));
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
     private static String pem(String label, byte[] der) {

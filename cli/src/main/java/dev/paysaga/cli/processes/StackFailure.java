@@ -17,4 +17,10 @@ public final class StackFailure extends RuntimeException {
     public StackFailure(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** Also restores the thread's interrupt flag. */
+    public static StackFailure interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new StackFailure("Interrupted.", cause);
+    }
 }

@@ -53,8 +53,7 @@ public record GracefulRestart(String replica, StopResult ending, Optional<HandOv
         } catch (SQLException | ExecutionException e) {
             throw new StackFailure("Cannot restart " + replica + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StackFailure("Interrupted.", e);
+            throw StackFailure.interrupted(e);
         }
     }
 

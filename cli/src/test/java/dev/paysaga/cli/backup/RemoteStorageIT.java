@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.Probe;
+import dev.paysaga.cli.processes.Program;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.paysaga.cli.processes.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

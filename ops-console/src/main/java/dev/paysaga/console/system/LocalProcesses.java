@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +35,9 @@ public final class LocalProcesses {
 
     /** A page waits this long for a process to be dead. */
     private static final int KILL_SECONDS = 20;
+
+    /** Longer than a command waits for a process to start. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private final Path program;
     private final SystemProperties.LocalStack stack;
@@ -115,27 +118,9 @@ public final class LocalProcesses {
     }
 
     private Command begin(Action action, String name) {
+        log.info("{} {}", action, name);
         return new Command(
                 action,
-                CompletableFuture.supplyAsync(
-                        () -> run(action, name), task -> Thread.ofVirtual().start(task)));
-    }
-
-    private String run(Action action, String name) {
-        log.info("{} {}", action, name);
-        try {
-            Process process = new ProcessBuilder(
-                            program.toString(), action.name().toLowerCase(Locale.ROOT), name)
-                    .redirectErrorStream(true)
-                    .start();
-            process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? "" : output.strip();
-        } catch (IOException e) {
-            return program + " cannot be run: " + e.getMessage();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "The console was stopped before the command finished.";
-        }
+                StackCommand.start(TIMEOUT, program.toString(), action.name().toLowerCase(Locale.ROOT), name));
     }
 }

@@ -1,8 +1,6 @@
 package dev.paysaga.console.system;
 
 import dev.paysaga.console.shared.SystemProperties;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +17,12 @@ public final class LocalTraffic implements AutoCloseable {
 
     public static final Duration DURATION = Duration.ofMinutes(5);
 
+    /** The command also sets up its merchant, and waits for its last orders. */
+    private static final Duration TIMEOUT = DURATION.plusMinutes(10);
+
     private final Path program;
 
     private @Nullable Run last;
-    private @Nullable Process process;
 
     LocalTraffic(SystemProperties properties) {
         this.program = Objects.requireNonNull(properties.localStack()).command();
@@ -55,44 +55,23 @@ public final class LocalTraffic implements AutoCloseable {
         }
         Instant now = Instant.now();
         String merchant = "traffic-" + Long.toString(now.toEpochMilli(), Character.MAX_RADIX);
-        var result = new CompletableFuture<String>();
-        last = new Run(merchant, now.plus(DURATION), result);
-        try {
-            Process started = new ProcessBuilder(
-                            program.toString(),
-                            "traffic",
-                            "--merchant",
-                            merchant,
-                            "--minutes",
-                            Long.toString(DURATION.toMinutes()))
-                    .redirectErrorStream(true)
-                    .start();
-            process = started;
-            Thread.ofVirtual().start(() -> result.complete(failure(started)));
-        } catch (IOException e) {
-            result.complete(program + " cannot be run: " + e.getMessage());
-        }
+        String minutes = Long.toString(DURATION.toMinutes());
+        last = new Run(
+                merchant,
+                now.plus(DURATION),
+                StackCommand.start(
+                        TIMEOUT, program.toString(), "traffic", "--merchant", merchant, "--minutes", minutes));
     }
 
     /** Stops placing orders. Those in flight continue. */
     public synchronized void stop() {
-        if (last != null && process != null) {
+        if (last != null) {
             last.result().complete("");
-            process.destroy();
         }
     }
 
     @Override
     public void close() {
         stop();
-    }
-
-    private static String failure(Process started) {
-        try {
-            String output = new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return started.onExit().join().exitValue() == 0 ? "" : output.strip();
-        } catch (IOException e) {
-            return "Could not read the output of the command: " + e.getMessage();
-        }
     }
 }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import org.zeroturnaround.exec.ProcessExecutor;
 
 /** The business writes of the four services for each order, without events, committed within the POST in one of two ways. */
 public enum Yardstick {
@@ -53,7 +53,7 @@ public enum Yardstick {
      * @return the process that serves POST /v1/orders on them
      * @throws StackFailure if it is not {@link #isPossible possible}
      */
-    public ProcessBuilder create(PaymentSystem system) throws SQLException {
+    public ProcessExecutor create(PaymentSystem system) throws SQLException {
         if (!isPossible(system.databases())) {
             throw new StackFailure("Two-phase commit needs max_prepared_transactions >= " + CONCURRENT_ORDERS
                     + " on the servers of all services.");
@@ -64,24 +64,16 @@ public enum Yardstick {
         }
         Path jar = Path.of(URI.create(
                 getClass().getProtectionDomain().getCodeSource().getLocation().toString()));
-        var front = new ProcessBuilder(ServiceJvm.command(Layout.here(), "order", jar, FRONT));
-        front.environment()
-                .putAll(Map.of(
-                        "SERVER_ADDRESS",
-                        "127.0.0.1",
-                        "SERVER_PORT",
-                        "0",
-                        "MANAGEMENT_SERVER_PORT",
-                        "-1",
-                        "YARDSTICK_URLS",
-                        String.join(",", urls),
-                        "YARDSTICK_USER",
-                        Databases.ADMINISTRATOR,
-                        "YARDSTICK_PASSWORD",
-                        system.secrets().password(Databases.ADMINISTRATOR),
+        return new ProcessExecutor(ServiceJvm.command(Layout.here(), "order", jar, FRONT))
+                .environment("SERVER_ADDRESS", "127.0.0.1")
+                .environment("SERVER_PORT", "0")
+                .environment("MANAGEMENT_SERVER_PORT", "-1")
+                .environment("YARDSTICK_URLS", String.join(",", urls))
+                .environment("YARDSTICK_USER", Databases.ADMINISTRATOR)
+                .environment("YARDSTICK_PASSWORD", system.secrets().password(Databases.ADMINISTRATOR))
+                .environment(
                         "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION",
-                        system.secrets().publicKey().toUri().toString()));
-        return front;
+                        system.secrets().publicKey().toUri().toString());
     }
 
     /** How many orders each of its databases has committed. */

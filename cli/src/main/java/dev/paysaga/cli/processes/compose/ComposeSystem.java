@@ -13,7 +13,6 @@ import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.cli.processes.StopResult;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.zeroturnaround.exec.ProcessExecutor;
 
 /**
  * The system in containers that {@code docker compose up} has started. The second replica {@code order#2} is the compose service
@@ -240,13 +241,12 @@ public final class ComposeSystem implements PaymentSystem {
             command.add("--follow");
         }
         command.add(container.id());
-        Process process = Docker.start(command);
-        try (var text = process.getInputStream()) {
-            text.transferTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            process.destroy();
+        try {
+            new ProcessExecutor(command).redirectOutput(out).destroyOnExit().execute();
+        } catch (IOException | TimeoutException e) {
+            throw new StackFailure("Cannot read the log of " + name + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            throw StackFailure.interrupted(e);
         }
     }
 

@@ -2,52 +2,28 @@ package dev.paysaga.cli.processes.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.zeroturnaround.exec.ProcessExecutor;
 
 /** Runs the {@code docker} command and reads its output. */
 final class Docker {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** Starting or stopping a container can take minutes. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
     private Docker() {}
 
     /** @throws StackFailure if the command fails or does not end in time */
     static String output(List<String> command) {
-        Process process = start(command);
-        try {
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(1, TimeUnit.MINUTES)) {
-                process.destroy();
-                throw new StackFailure(String.join(" ", command) + " did not end.");
-            }
-            if (process.exitValue() != 0) {
-                throw new StackFailure(String.join(" ", command) + " failed: " + text.strip());
-            }
-            return text;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StackFailure("Interrupted.", e);
-        }
-    }
-
-    static Process start(List<String> command) {
-        try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            return process;
-        } catch (IOException e) {
-            throw new StackFailure("Cannot run docker: " + e.getMessage() + ". Is Docker installed?", e);
-        }
+        return Program.run(new ProcessExecutor(command), TIMEOUT).orFail(String.join(" ", command) + " failed");
     }
 
     static JsonNode parse(String json) {

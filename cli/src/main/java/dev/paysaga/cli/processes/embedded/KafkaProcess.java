@@ -161,8 +161,7 @@ public final class KafkaProcess implements StackProcess {
             throw new StackFailure(
                     "Cannot create the topics: " + e.getMessage() + ". See " + Layout.command("logs kafka"), e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StackFailure("Interrupted.", e);
+            throw StackFailure.interrupted(e);
         }
     }
 

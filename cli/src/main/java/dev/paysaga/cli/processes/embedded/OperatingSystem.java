@@ -1,9 +1,10 @@
 package dev.paysaga.cli.processes.embedded;
 
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.Programs;
+import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.zeroturnaround.exec.ProcessExecutor;
 
 /** Information about processes that Java does not provide: from {@code /proc} on Linux, from {@code ps} and {@code kill} elsewhere. */
 final class OperatingSystem {
@@ -212,20 +213,17 @@ final class OperatingSystem {
 
     /** The output of a short command; empty if it fails. */
     static Optional<String> output(List<String> command) {
+        // An interrupted command must still send its signals: a process would stay suspended between STOP and KILL.
+        boolean interrupted = Thread.interrupted();
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            process.getOutputStream().close();
-            String text = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
-            return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0
-                    ? Optional.of(text)
-                    : Optional.empty();
-        } catch (IOException e) {
+            Program result = Program.run(new ProcessExecutor(command), Duration.ofSeconds(10));
+            return result.exitCode() == 0 ? Optional.of(result.output()) : Optional.empty();
+        } catch (StackFailure e) {
             return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

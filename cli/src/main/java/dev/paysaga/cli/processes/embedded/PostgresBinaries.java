@@ -2,6 +2,7 @@ package dev.paysaga.cli.processes.embedded;
 
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Layout;
+import dev.paysaga.cli.processes.Program;
 import dev.paysaga.cli.processes.Secrets;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.BufferedInputStream;
@@ -13,14 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.XZInputStream;
+import org.zeroturnaround.exec.ProcessExecutor;
 
 /**
  * PostgreSQL without an installation: the binaries come from a jar. One data folder is initialised and copied for all instances.
@@ -189,28 +191,8 @@ final class PostgresBinaries {
     }
 
     private void run(List<String> command) {
-        Path log = layout.log("initdb");
-        Layout.createParentOf(log);
-        try {
-            Process process = new ProcessBuilder(command)
-                    .directory(layout.state().toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
-            process.getOutputStream().close();
-            if (!process.waitFor(INITDB_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new StackFailure("initdb did not end within " + INITDB_SECONDS + " s: see " + log);
-            }
-            if (process.exitValue() != 0) {
-                throw new StackFailure("initdb failed: see " + log + "\n" + Files.readString(log));
-            }
-        } catch (IOException e) {
-            throw new StackFailure("Cannot run " + command.getFirst() + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StackFailure("Interrupted.", e);
-        }
+        Program.run(new ProcessExecutor(command).directory(layout.state().toFile()), Duration.ofSeconds(INITDB_SECONDS))
+                .orFail("Could not create a database folder");
     }
 
     static Map<String, String> environment() {

@@ -2,14 +2,13 @@ package dev.paysaga.cli.processes.embedded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -69,20 +68,16 @@ record RunningProcess(
     void store(Layout layout) {
         Path file = layout.run(name);
         Path draft = file.resolveSibling(name + ".tmp");
-        var json = new LinkedHashMap<String, Object>();
-        json.put("name", name);
-        json.put("pid", pid);
-        json.put("identity", identity);
-        json.put("port", port);
+        ObjectNode json = JSON.createObjectNode()
+                .put("name", name)
+                .put("pid", pid)
+                .put("identity", identity)
+                .put("port", port);
         if (archive != null) {
             json.put("archive", archive.file().toString());
         }
-        try {
-            Files.writeString(draft, JSON.writeValueAsString(json));
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new StackFailure("Cannot write " + file + ": " + e.getMessage(), e);
-        }
+        Layout.write(draft, json.toString());
+        Layout.move(draft, file);
     }
 
     void delete(Layout layout) {
