@@ -41,7 +41,7 @@ class ProcessPagesTest {
                 #!/bin/sh
                 echo "$@" >> '%s'
                 if [ "$2" = kafka ]; then echo "Port 9092 (kafka) is taken."; exit 1; fi
-                if [ "$1" = traffic ]; then exec cat; fi
+                if [ "$1" = traffic ]; then exec sleep 60; fi
                 """.formatted(folder.resolve("calls")));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     }
