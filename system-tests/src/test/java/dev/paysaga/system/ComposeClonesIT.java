@@ -2,6 +2,7 @@ package dev.paysaga.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.compose.ComposeSystem;
 import dev.paysaga.sandbox.SandboxAccount;
@@ -36,8 +37,12 @@ final class ComposeClonesIT {
     @Test
     void a_new_clone_continues_with_the_volumes_of_the_last_release_also_after_its_secrets_are_deleted()
             throws IOException {
-        String released = Release.of("0.7.0").sources().toString();
+        String released = Release.last().sources().toString();
         succeeds(paysaga.program("docker", "compose", "--project-directory", released, "up", "--wait"));
+        Await.until(
+                "the release has placed its first orders",
+                300,
+                () -> paysaga.compose("logs", "saga").output().contains("Paysaga is running"));
         var orders = new ArrayList<>(List.of(payByCard()));
 
         for (int start = 0; start < 2; start++) {
@@ -47,8 +52,7 @@ final class ComposeClonesIT {
             List<String> lines = new ComposeTerminal(paysaga, Path.of("target/compose-clones.log")).awaitStart();
 
             assertThat(lines).noneMatch(line -> line.matches(".*\\b(WARN|ERROR|FATAL).*"));
-            assertThat(lines.stream().filter(line -> line.contains(" OrderPlaced ")))
-                    .hasSize(start == 0 ? 2 : 0);
+            assertThat(lines).noneMatch(line -> line.contains(" OrderPlaced "));
             orders.add(payByCard());
             var visitor = new ShopVisitor(paysaga.containers());
             orders.forEach(order -> visitor.awaitText(order, "data-status=\"PAID\""));

@@ -39,7 +39,7 @@ final class MixedRepairIT {
 
     @Test
     void the_last_release_and_this_build_fill_each_others_gaps() throws Exception {
-        CommandLine old = current.of(Release.all().getLast());
+        CommandLine old = current.of(Release.last());
         stack.clear();
         old.succeed("up", "--servers-only");
         old.succeed("start", "inventory");

@@ -6,15 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 
-/** An earlier release. It is built from git history, unless {@code -Dpaysaga.releases} names a folder with a built checkout per version. */
-public record Release(String version, String commit) {
-
-    private static final String PREBUILT = "paysaga.releases";
+/** An earlier release. It is built from git history, unless {@code -Dpaysaga.releases} names a folder that has a built checkout of its version. */
+record Release(String version, String commit) {
 
     /** Oldest first. */
-    public static List<Release> all() {
+    static List<Release> all() {
         return List.of(
                 new Release("0.1.0", "6f789add5e8abbc654ced4ea4b7427c1e346ceef"),
                 new Release("0.2.0", "11f8022af048d2f99e837726ec6cb738f5beedc1"),
@@ -22,7 +19,12 @@ public record Release(String version, String commit) {
                 new Release("0.4.0", "26f92f2c1d7e59abc78a50bacc773b9284d558ec"),
                 new Release("0.5.0", "3c62ea11197d4fb2c610e81ed9a555a47d37d4f2"),
                 new Release("0.6.0", "e4a895d4dee6fa7b0bb3900097ebf551d7ddae51"),
-                new Release("0.7.0", "a362b85a05e72579c03508336e63d0a20522c028"));
+                new Release("0.7.0", "a362b85a05e72579c03508336e63d0a20522c028"),
+                new Release("0.8.0", "74e498667d8e1dfad447a42fac0c753113ffc19a"));
+    }
+
+    static Release last() {
+        return all().getLast();
     }
 
     static Release of(String version) {
@@ -34,8 +36,10 @@ public record Release(String version, String commit) {
 
     /** The release's sources and programs. */
     Path checkout() throws IOException {
-        if (System.getProperty(PREBUILT) != null) {
-            return prebuilt();
+        String prebuilt = System.getProperty("paysaga.releases");
+        if (prebuilt != null
+                && Files.isDirectory(Repository.ROOT.resolve(prebuilt).resolve(version))) {
+            return Repository.ROOT.resolve(prebuilt).resolve(version);
         }
         Path checkout = sources();
         // The script builds only once, because the extracted files have the time of the commit.
@@ -43,41 +47,18 @@ public record Release(String version, String commit) {
         return checkout;
     }
 
-    /** The release's sources, with the jars of those of the modules that it has. */
-    public Path checkout(List<String> modules) throws IOException {
-        if (System.getProperty(PREBUILT) != null) {
-            return prebuilt();
-        }
-        Path checkout = sources();
-        run(
-                "mvn",
-                "--batch-mode",
-                "--quiet",
-                "--file=" + checkout,
-                "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
-                "-Dquick",
-                "-Dspring-boot.repackage.skip",
-                "--projects="
-                        + modules.stream()
-                                .filter(module -> Files.isDirectory(checkout.resolve(module)))
-                                .collect(Collectors.joining(",")),
-                "--also-make",
-                "package");
-        return checkout;
-    }
-
-    private Path prebuilt() {
-        return Repository.ROOT.resolve(System.getProperty(PREBUILT)).resolve(version);
-    }
-
     /** The release's sources, not built. */
     Path sources() throws IOException {
-        Path checkout =
-                Files.createDirectories(Path.of("target/releases", version)).toAbsolutePath();
-        String archive = checkout + ".tar";
+        return extractTo(Path.of("target/releases", version).toAbsolutePath());
+    }
+
+    /** A copy of the sources that a test can change. */
+    Path extractTo(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        String archive = folder + ".tar";
         run("git", "archive", "--output", archive, commit);
-        run("tar", "-xf", archive, "-C", checkout.toString());
-        return checkout;
+        run("tar", "-xf", archive, "-C", folder.toString());
+        return folder;
     }
 
     private void run(String program, String... arguments) {

@@ -330,7 +330,7 @@ final class ReleasedDataIT {
 
     /** The expected values are those that the release itself returns. {@link ReleasedQuestionsIT} continues its unclear refunds. */
     @Nested
-    @Tag("rules")
+    @Tag("upgrade")
     final class Release070 extends WithDebtsAndInvoices {
         Release070() {
             super("0.7.0");
@@ -427,6 +427,77 @@ final class ReleasedDataIT {
             assertThat(asMerchant("order", "/v1/orders?reference=" + reference).path("orders"))
                     .map(order -> values(order, "status", "reason", "amount"))
                     .containsExactly(orders.split(", "));
+        }
+    }
+
+    /** The expected values are those that the release itself returns. {@link ReleasedWorkOrdersIT} resolves its work orders. */
+    @Nested
+    @Tag("rules")
+    final class Release080 extends WithDebtsAndInvoices {
+        Release080() {
+            super("0.8.0");
+        }
+
+        @Override
+        List<String> provenSources() {
+            return List.of("bank PROVEN 19500", "giro PROVEN 3100", "savings PROVEN 4600", "stripe PROVEN 2660");
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            # order           | its last refund: status, amount, owed, unclear, waiting | work order
+            refund-owed       | FAILED 300 300 0 false   | REFUND_OWED 300
+            waiting-new       | REQUESTED 300 0 300 true | REFUND_UNCLEAR 300
+            waiting-duplicate | REQUESTED 300 0 300 true | REFUND_UNCLEAR 300
+            """)
+        void a_refund_keeps_waiting_or_keeps_its_debt(String number, String refund, String workOrder) throws Exception {
+            String order = services.orderId(number);
+
+            assertThat(asMerchant("order", "/v1/orders/" + order + "/refunds").path("refunds"))
+                    .map(each -> values(each, "status", "amount", "owed", "unclear", "waiting"))
+                    .endsWith(refund);
+            assertThat(values(openWorkOrder(order), "kind", "subject/amount")).isEqualTo(workOrder);
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+            # order            | status, taken, returned    | reservation | payment
+            restored-paid      | PAID 300 0                 | COMMITTED   | CAPTURED
+            restored-card      | PAID 1000 0                | COMMITTED   | CAPTURED
+            restored-uncovered | PAID 300 0                 | COMMITTED   | CAPTURED
+            restored-refunded  | PARTIALLY_REFUNDED 600 300 | COMMITTED   | CAPTURED
+            restored-declined  | CANCELED 0 0               | RELEASED    | FAILED
+            restored-open      | STOCK_RESERVED 0 0         | RESERVED    | AUTHORIZING
+            """)
+        void a_restored_order_keeps_its_state_in_each_service(
+                String number, String order, String reservation, String payment) throws Exception {
+            String id = services.orderId(number);
+
+            assertThat(values(
+                            asMerchant("order", "/v1/orders/" + id),
+                            "status",
+                            "payerBalance/taken",
+                            "payerBalance/returned"))
+                    .isEqualTo(order);
+            assertThat(values(asMerchant("order", "/v1/orders/" + id + "/history"), "history/0/actor"))
+                    .isEqualTo("order-recovery");
+            assertThat(values(asMerchant("inventory", "/v1/reservations/" + id), "status"))
+                    .isEqualTo(reservation);
+            assertThat(values(asMerchant("account", "/v1/payments/" + id), "status"))
+                    .isEqualTo(payment);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"shop, 14200", "wallet-1, 8500", "lost, -300"})
+        void an_account_keeps_its_balance(String account, String available) throws Exception {
+            assertThat(values(asMerchant("account", "/v1/accounts/" + account), "available"))
+                    .isEqualTo(available);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"shop, 200", "revoked, 401"})
+        void an_api_key_authenticates_unless_it_is_revoked(String name, int status) throws Exception {
+            assertThat(statusWithApiKey(name)).isEqualTo(status);
         }
     }
 
@@ -700,6 +771,18 @@ final class ReleasedDataIT {
                     .containsAll(provenSources());
         }
 
+        int statusWithApiKey(String name) throws Exception {
+            var keys = new Properties();
+            keys.load(new StringReader(
+                    Files.readString(ReleasedServices.DATA.resolve(version).resolve("api-keys.properties"))));
+            String key = keys.getProperty(name);
+            assertThat(services.released("order").table("api_keys").map("name", "last_four"))
+                    .containsEntry(name, key.substring(key.length() - 4));
+
+            return get("order", "/v1/orders/" + services.orderId("acme-01"), key)
+                    .statusCode();
+        }
+
         String bankStatement() throws IOException {
             return Files.readString(ReleasedServices.DATA.resolve(version).resolve("bank.sta"));
         }
@@ -805,16 +888,7 @@ final class ReleasedDataIT {
         @CsvSource({"shop, 200", "revoked, 401", "waiting, 401"})
         void an_api_key_authenticates_unless_it_is_revoked_or_awaits_approval(String name, int status)
                 throws Exception {
-            var keys = new Properties();
-            keys.load(new StringReader(
-                    Files.readString(ReleasedServices.DATA.resolve(version).resolve("api-keys.properties"))));
-            String key = keys.getProperty(name);
-            assertThat(services.released("order").table("api_keys").map("name", "last_four"))
-                    .containsEntry(name, key.substring(key.length() - 4));
-
-            assertThat(get("order", "/v1/orders/" + services.orderId("acme-01"), key)
-                            .statusCode())
-                    .isEqualTo(status);
+            assertThat(statusWithApiKey(name)).isEqualTo(status);
         }
 
         @Test

@@ -1,5 +1,6 @@
 package dev.paysaga.system;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/starter/add-a-service.md outside the checkout, with the released libraries only. */
+/**
+ * Follows docs/starter/add-a-service.md outside the checkout, with the published libraries only. The last release's applications must
+ * work with them, too.
+ */
 @Tag("starter")
 class ReleasedLibrariesIT {
 
@@ -93,6 +97,43 @@ class ReleasedLibrariesIT {
         }
     }
 
+    @Test
+    void the_bookshop_of_the_last_release_passes_its_tests_unchanged() throws IOException {
+        Path released = Release.last().extractTo(folder.resolve("released-bookshop"));
+        // The bookshop takes the version of the libraries from its parent.
+        Files.copy(Repository.ROOT.resolve("pom.xml"), released.resolve("pom.xml"), REPLACE_EXISTING);
+
+        String output = asUser("--file", released + "/examples/bookshop/after", "verify", "-Dsuite=starter");
+
+        assertThat(output)
+                .contains("bookshop-after " + Repository.version())
+                .containsPattern(passed("SaleEventsTest"))
+                .containsPattern(passed("KilledInMidFlowIT"));
+    }
+
+    @Test
+    void a_service_from_the_archetype_of_the_last_release_passes_its_tests_unchanged() throws IOException {
+        Release last = Release.last();
+        Path released = last.extractTo(folder.resolve("released-archetype"));
+        asUser("--file", released.toString(), "install", "-Dquick", "-pl", ".,saga-starter/archetype");
+        asUser(
+                "-N",
+                "archetype:generate",
+                "-DarchetypeGroupId=dev.paysaga",
+                "-DarchetypeArtifactId=saga-service-archetype",
+                "-DarchetypeVersion=" + last.version(),
+                "-DgroupId=com.example",
+                "-DartifactId=released-shipping",
+                "-Dpackage=com.example.shipping",
+                "-DoutputDirectory=" + folder);
+        Path pom = folder.resolve("released-shipping/pom.xml");
+        String version = "<paysaga.version>";
+        assertThat(pom).content().containsOnlyOnce(version + last.version());
+        Files.writeString(pom, Files.readString(pom).replace(version + last.version(), version + Repository.version()));
+
+        assertThat(asUser("--file", pom.toString(), "verify")).containsPattern(passed("ShippingIT"));
+    }
+
     @Nested
     @ExtendWith(DockerEngine.class)
     class OnCompose {
@@ -147,6 +188,19 @@ class ReleasedLibrariesIT {
                   <activeProfiles><activeProfile>released</activeProfile></activeProfiles>
                 </settings>
                 """.formatted(release.toUri(), LOCAL_REPOSITORY.toUri());
+    }
+
+    /** Maven's line about a test class that ran completely. */
+    private static String passed(String testClass) {
+        return "Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0, .*\\." + testClass;
+    }
+
+    /** Runs Maven with the {@link #settings} and the local repository of a user. */
+    private static String asUser(String... arguments) {
+        return maven(
+                folder.resolve("own-repository"),
+                Stream.concat(Stream.of("--settings", folder + "/settings.xml"), Stream.of(arguments))
+                        .toArray(String[]::new));
     }
 
     private static String maven(Path repository, String... arguments) {

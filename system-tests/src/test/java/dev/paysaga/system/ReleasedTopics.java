@@ -120,11 +120,12 @@ final class ReleasedTopics implements AutoCloseable {
     }
 
     private static ProducerRecord<String, byte[]> toRecord(ReleasedDatabase.Table records, List<String> row) {
+        String key = records.value(row, "key");
         var record = new ProducerRecord<>(
                 records.value(row, "topic"),
                 Integer.valueOf(records.value(row, "partition")),
                 Long.valueOf(records.value(row, "timestamp")),
-                records.value(row, "key"),
+                key.equals(ReleasedDatabase.NULL) ? null : key,
                 HexFormat.of().parseHex(records.value(row, "value")));
         JsonMapper.shared()
                 .readTree(records.value(row, "headers"))

@@ -59,10 +59,9 @@ final class RollingUpgradeIT {
 
     @Test
     void old_and_new_replicas_serve_side_by_side_and_the_books_balance() throws IOException {
-        CommandLine old = current.of(Release.all().getLast());
+        CommandLine old = current.of(Release.last());
         stack.clear();
-        old.succeed("up", "--servers-only");
-        old.stack().up(TWO_OF_EACH);
+        old.succeed("up", "--no-shop", "--no-archiving", "--replicas=order=2,inventory=2,account=2,notification=2");
         String newVersion = Repository.version();
         String oldVersion = version("order");
         assertThat(oldVersion).isNotEqualTo(newVersion);

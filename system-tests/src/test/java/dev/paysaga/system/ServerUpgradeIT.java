@@ -65,7 +65,7 @@ final class ServerUpgradeIT {
     @Test
     @Order(0)
     void the_last_release_is_upgraded_within_the_memory_limits_for_4_gb() throws IOException {
-        install(Release.all().getLast());
+        install(Release.last());
 
         withOrders(
                 "last-release",
