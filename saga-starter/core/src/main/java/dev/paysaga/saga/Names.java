@@ -20,25 +20,35 @@ public final class Names {
     /** No control characters; a regular expression of ECMA-262 for the OpenAPI document. */
     public static final String PATTERN = "^[^\\u0000-\\u001F\\u007F-\\u009F]*$";
 
+    /** Maximum length before normalization, in UTF-16 units. It leaves room for padding. */
+    private static final int LONGEST_GIVEN = 4096;
+
+    /** More marks in a row than a name has. The JDK's {@link Normalizer} sorts them in quadratic time. */
+    private static final Pattern TOO_MANY_MARKS = Pattern.compile("(?<!\\p{M})\\p{M}{" + 2 * LONGEST + "}");
+
     /** Soft hyphen, zero-width space, word joiner, byte order mark, and controls of the text direction. */
     private static final Pattern INVISIBLE =
             Pattern.compile("[\\u00AD\\u061C\\u180E\\u200B\\u200E\\u200F\\u202A-\\u202E\\u2060-\\u206F\\uFEFF]");
 
     /** Joiners change emoji and letters of other scripts, and are kept there. In Latin text they are invisible. */
-    private static final Pattern INVISIBLE_JOINER =
-            Pattern.compile("(?<![^\\x00-\\u024F])[\\u200C\\u200D]++|[\\u200C\\u200D]+(?![^\\x00-\\u024F])");
+    private static final Pattern INVISIBLE_JOINER = Pattern.compile(
+            "(?<![^\\x00-\\u024F])[\\u200C\\u200D]++|(?<![\\u200C\\u200D])[\\u200C\\u200D]++(?![^\\x00-\\u024F])");
 
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("[\\u00A0\\u2007\\u202F]");
 
     private Names() {}
 
-    /** The form in which a new name is stored. */
+    /** The form in which a new name is stored. A text of more than 4,096 characters is no name, and is returned unchanged. */
     public static String normalized(String given) {
+        if (given.length() > LONGEST_GIVEN) {
+            return given;
+        }
         String name = given;
         while (!isPlain(name)) {
             String visible = INVISIBLE.matcher(name).replaceAll("");
-            String spaced = NO_BREAK_SPACE.matcher(visible).replaceAll(" ");
-            String composed = Normalizer.normalize(stripped(spaced), Normalizer.Form.NFC);
+            String spaced = stripped(NO_BREAK_SPACE.matcher(visible).replaceAll(" "));
+            String composed =
+                    TOO_MANY_MARKS.matcher(spaced).find() ? spaced : Normalizer.normalize(spaced, Normalizer.Form.NFC);
             String next = INVISIBLE_JOINER.matcher(composed).replaceAll("");
             if (next.equals(name)) {
                 return name;

@@ -2,7 +2,10 @@ package dev.paysaga.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.text.Normalizer;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,10 +98,42 @@ class NamesTest {
     }
 
     @Test
-    void a_hundred_thousand_blanks_take_no_longer_than_their_length() {
-        String blanks = " ".repeat(100_000);
+    void a_text_above_the_limit_is_refused_and_not_normalized() {
+        String padded = " ".repeat(4096) + "e\u0301";
 
-        assertThat(Names.normalized("a" + blanks + "b")).hasSize(100_002);
-        assertThat(Names.normalized("\u200D".repeat(100_000) + "b")).isEqualTo("b");
+        assertThat(Names.normalized(padded.substring(2))).isEqualTo("\u00E9");
+        assertThat(Names.normalized(padded)).isSameAs(padded);
+        assertThat(Names.spellings(padded)).containsExactly(padded);
+        assertThat(Names.reference(padded)).isNull();
+        assertThat(Names.refusal(padded)).isEqualTo("must be at most 64 characters long, and has 4098");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\u200B"})
+    void marks_are_sorted_only_if_they_can_be_part_of_a_name(String between) {
+        String pair = "\u0301" + between + "\u0316";
+
+        assertThat(Names.normalized("x" + pair.repeat(31))).isEqualTo("x" + "\u0316".repeat(31) + "\u0301".repeat(31));
+        assertThat(Names.normalized("x" + pair.repeat(500))).isEqualTo("x" + "\u0301\u0316".repeat(500));
+    }
+
+    @Test
+    void the_normal_form_of_any_text_is_final() {
+        int[] alphabet = "ae \t\u00A0\u200B\u200C\u200D\u0301\u0316\u0344\u212A\u0645\uD83D\uDE00"
+                .codePoints()
+                .toArray();
+        var random = new Random(1);
+        for (int i = 0; i < 2000; i++) {
+            String given = random.ints(random.nextInt(8), 0, alphabet.length)
+                    .mapToObj(at -> Character.toString(alphabet[at]).repeat(1 + random.nextInt(1 << random.nextInt(9))))
+                    .collect(Collectors.joining());
+
+            String name = Names.normalized(given);
+
+            assertThat(Names.normalized(name)).isEqualTo(name);
+            assertThat(Names.refusal(name)).isEqualTo(Names.refusal(given));
+            assertThat(Names.refusal(name) != null || Normalizer.isNormalized(name, Normalizer.Form.NFC))
+                    .isTrue();
+        }
     }
 }
