@@ -76,7 +76,7 @@ final class ChaosCommandTest {
             String typed, int faults, String pending, String verdict, String next) {
         var evidence = new Evidence(
                 Evidence.Faults.injected(faults), Evidence.NONE.clients(), List.of(), true, StepTable.NONE);
-        var books = new Report(List.of(), Map.of(), Set.of());
+        var books = new Report(List.of(), Map.of(), Map.of(), Set.of());
         var result = new ChaosResult(7, "", pending, books, List.of(), Map.of(), Map.of(), List.of(), evidence);
 
         String ending = parse(typed).ending(result);

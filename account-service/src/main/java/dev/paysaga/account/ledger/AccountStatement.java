@@ -148,6 +148,15 @@ class AccountStatement {
     }
 
     @Bean
+    static StatementSection orderSampleOfStatement() {
+        return new StatementSection("orderSample", """
+                select order_id as id
+                  from payments
+                 where order_id >= :fromId and order_id < :toId and uuid_hash(order_id) % 1000 = 0
+                """);
+    }
+
+    @Bean
     static StatementSection paymentsOfStatement() {
         return new StatementSection("payments", """
                 select order_id, merchant_id, payer_account, merchant_account, currency, amount, state, reason,

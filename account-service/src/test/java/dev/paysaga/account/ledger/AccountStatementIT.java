@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.paysaga.account.AccountTestBase;
 import dev.paysaga.events.OrderConfirmed;
+import dev.paysaga.saga.EventIds;
 import dev.paysaga.testkit.TestTokens;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -132,6 +134,47 @@ class AccountStatementIT extends AccountTestBase {
                             .list())
                     .anyMatch(step -> step != null && step.contains("parked_events_by_key"));
         });
+    }
+
+    @Test
+    void a_window_has_its_own_parked_events_and_work_orders_and_a_sample_of_its_events() {
+        String day = "&from=1971-01-01T00:00:00Z&to=1971-01-02T00:00:00Z";
+        long inDay = Instant.parse("1971-01-01T12:00:00Z").toEpochMilli();
+        String park = """
+                insert into parked_events (id, consumer, topic, partition, "offset", key, event_id, reason, status)
+                values (gen_random_uuid(), 'account', 'window', 0, (random() * 1e15)::bigint, ?, ?, 'made up', 'PARKED')
+                """;
+        UUID own = EventIds.next(inDay);
+        try {
+            jdbc.sql(park).params("", own).update();
+            jdbc.sql(park)
+                    .params(own.toString().toUpperCase(Locale.ROOT), newOrder())
+                    .update();
+            jdbc.sql(park).params(newOrder().toString(), newOrder()).update();
+            jdbc.sql("""
+                    insert into work_orders (id, kind, aggregate_id, detail)
+                    select gen_random_uuid(), 'EVENT_PARKED', id, 'window' from unnest(array[?, ?]) id
+                    """).params(own, newOrder()).update();
+            jdbc.sql("""
+                    insert into inbox (consumer, event_id, topic)
+                    select 'account', (left(?, 13) || '-8000-8000-' || lpad(n::text, 12, '0'))::uuid, 'window'
+                      from generate_series(1, 20000) n
+                    """).param(own.toString()).update();
+
+            JsonNode window =
+                    statement("?sections=parkedEventsInWindow,workOrdersInWindow,eventSample,orderSample" + day);
+
+            assertThat(window.path("parkedEventsInWindow")).hasSize(2);
+            assertThat(window.path("workOrdersInWindow")).hasSize(1);
+            assertThat(window.path("eventSample").size()).isBetween(10, 30);
+            assertThat(window.path("orderSample")).isEmpty();
+        } finally {
+            jdbc.sql("""
+                    delete from parked_events where topic = 'window';
+                    delete from work_orders where detail = 'window';
+                    delete from inbox where topic = 'window'
+                    """).update();
+        }
     }
 
     /** Whether there are work orders and parked events. */

@@ -134,7 +134,7 @@ public record ChaosResult(
         rows.put("lost", lost());
         rows.put("doubled", doubled());
         rows.put("promises broken", (long) broken.size());
-        rows.put("differences in the books", (long) books.differences().size());
+        rows.put("differences in the books", books.found());
         var text = new StringBuilder();
         rows.forEach((name, count) -> text.append(format.formatted(name, count)));
         return text.toString();

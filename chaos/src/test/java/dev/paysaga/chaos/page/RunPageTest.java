@@ -131,7 +131,7 @@ final class RunPageTest {
                 0,
                 MARKUP,
                 "",
-                new Report(List.of(), Map.of(), Set.of()),
+                new Report(List.of(), Map.of(), Map.of(), Set.of()),
                 wrong,
                 Map.of(),
                 Map.of(MARKUP, 1L),

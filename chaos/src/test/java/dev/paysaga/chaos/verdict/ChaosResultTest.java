@@ -121,7 +121,7 @@ final class ChaosResultTest {
                 1,
                 "Steps",
                 "",
-                new Report(List.of(), Map.of("orders", 190L), Set.of()),
+                new Report(List.of(), Map.of(), Map.of("orders", 190L), Set.of()),
                 List.of(),
                 Map.of(Fault.KILL, List.of(Duration.ofSeconds(2))),
                 Map.of("orders", 135L),
@@ -143,7 +143,15 @@ final class ChaosResultTest {
             List<Difference> tolerated,
             Evidence evidence) {
         return new ChaosResult(
-                1, "", pending, new Report(books, Map.of(), Set.of()), broken, Map.of(), Map.of(), tolerated, evidence);
+                1,
+                "",
+                pending,
+                new Report(books, Map.of(), Map.of(), Set.of()),
+                broken,
+                Map.of(),
+                Map.of(),
+                tolerated,
+                evidence);
     }
 
     private static List<String> listOf(String optional) {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,8 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** Runs reconciliation for a running system. Needs only a token, and no access to databases. */
 public final class Reconciliation {
 
-    /** Bounds the memory. */
+    /** Both limits bound the memory. */
     private static final int ORDERS_PER_WINDOW = 5_000;
+
+    private static final int ROWS_PER_WINDOW = 100_000;
 
     private Reconciliation() {}
 
@@ -68,7 +71,7 @@ public final class Reconciliation {
                     log.scan(windows, (done, total) -> progress.accept(status("reading events", done, total)))) {
                 Iterator<Window> reported = IntStream.range(0, windows.size())
                         .mapToObj(index -> {
-                            long done = (long) index * ORDERS_PER_WINDOW;
+                            long done = orders.get() * index / windows.size();
                             progress.accept(status("comparing orders", done, orders.get()));
                             return windows.get(index);
                         })
@@ -90,9 +93,12 @@ public final class Reconciliation {
     }
 
     private static List<Window> windows(Statements statements, @Nullable Instant since, LongConsumer counted) {
+        var all = new Window(since, null);
+        var cuts = new TreeSet<>(statements.cut(all, ORDERS_PER_WINDOW, counted));
+        cuts.addAll(statements.cutByRows(all, ROWS_PER_WINDOW));
         var windows = new ArrayList<Window>();
         Instant from = since;
-        for (Instant cut : statements.cut(new Window(since, null), ORDERS_PER_WINDOW, counted)) {
+        for (Instant cut : cuts) {
             windows.add(new Window(from, cut));
             from = cut;
         }

@@ -61,6 +61,15 @@ class InventoryStatement {
     }
 
     @Bean
+    static StatementSection orderSampleOfStatement() {
+        return new StatementSection("orderSample", """
+                select order_id as id
+                  from reservations
+                 where order_id >= :fromId and order_id < :toId and uuid_hash(order_id) % 1000 = 0
+                """);
+    }
+
+    @Bean
     static StatementSection reservationsOfStatement() {
         return new StatementSection("reservations", """
                 select order_id, merchant_id, state, reason, short_sku, lines, overdue, card, version, created_at, updated_at

@@ -12,6 +12,15 @@ import org.springframework.context.annotation.Configuration;
 class NotificationStatement {
 
     @Bean
+    static StatementSection orderSampleOfStatement() {
+        return new StatementSection("orderSample", """
+                select order_id as id
+                  from notifications
+                 where order_id >= :fromId and order_id < :toId and uuid_hash(order_id) % 1000 = 0
+                """);
+    }
+
+    @Bean
     static StatementSection notificationsOfStatement() {
         return new StatementSection("notifications", """
                 select notification_id, order_id, merchant_id, out_trade_no, kind, refund_no, recorded_at

@@ -34,8 +34,9 @@ public record Difference(
         return id == null ? null : Window.time(id);
     }
 
+    /** One line, although the detail can quote a record's key. */
     @Override
     public String toString() {
-        return rule + "  " + subject + ": " + detail;
+        return (rule + "  " + subject + ": " + detail).replaceAll("\\R", " ");
     }
 }

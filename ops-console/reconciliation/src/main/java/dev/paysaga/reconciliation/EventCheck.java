@@ -157,10 +157,7 @@ final class EventCheck {
 
     private void heard(String service, StatementRows.InboxRow event) {
         // A skipped record had no effect, and may have had no event id.
-        if (!event.skipped()
-                && !PublishedEvent.PUBLIC_TOPICS.contains(event.topic())
-                && !published.containsKey(event.id())
-                && isRecent(event.at())) {
+        if (!event.skipped() && !published.containsKey(event.id()) && isRecent(event.at())) {
             differ(
                     "event-heard-and-not-published",
                     event.id(),

@@ -12,7 +12,10 @@ public interface EventLog {
     /** The current end offsets and committed offsets. */
     Progress progress();
 
-    /** All events of a window that have been published by now. One that was published again may occur once for each position. */
+    /**
+     * All events of a window that have been published by now. One that was published again may occur once for each position.
+     * {@link PublishedEvent#PUBLIC_TOPICS} are left out: no rule covers them, and their ids can put any number into one window.
+     */
     Collection<PublishedEvent> read(Window window);
 
     /**

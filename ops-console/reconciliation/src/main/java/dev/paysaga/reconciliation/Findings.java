@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** Collects differences and counts over all windows. */
 final class Findings {
 
+    /** One fault can break a rule for millions of rows. Further differences are only counted. */
+    private static final int LISTED_PER_RULE = 1000;
+
     private final List<Difference> differences = new ArrayList<>();
+    private final Map<String, Long> byRule = new HashMap<>();
     private final Map<Integer, Long> ordersByState = new TreeMap<>();
     private final Map<String, Long> counts = new HashMap<>();
     private final Set<Instant> inProgress = new HashSet<>();
@@ -32,7 +36,7 @@ final class Findings {
             String detail,
             @Nullable String currency,
             @Nullable Long amount) {
-        differences.add(new Difference(rule, subject, detail, order, merchant, currency, amount));
+        add(new Difference(rule, subject, detail, order, merchant, currency, amount));
     }
 
     /** Adds a difference about an order, without an amount. */
@@ -53,7 +57,13 @@ final class Findings {
             String detail,
             @Nullable String currency,
             BigInteger amount) {
-        differences.add(new Difference(rule, subject, detail, null, merchant, currency, toLong(amount)));
+        add(new Difference(rule, subject, detail, null, merchant, currency, toLong(amount)));
+    }
+
+    private void add(Difference difference) {
+        if (byRule.merge(difference.rule(), 1L, Long::sum) <= LISTED_PER_RULE) {
+            differences.add(difference);
+        }
     }
 
     private static @Nullable Long toLong(BigInteger amount) {
@@ -92,6 +102,9 @@ final class Findings {
                 inOrder.put(name, counts.get(name));
             }
         }
-        return new Report(differences, inOrder, inProgress);
+        var unlisted = new HashMap<>(byRule);
+        unlisted.replaceAll((rule, found) -> found - LISTED_PER_RULE);
+        unlisted.values().removeIf(more -> more <= 0);
+        return new Report(differences, unlisted, inOrder, inProgress);
     }
 }

@@ -56,9 +56,7 @@ final class OrderCheck {
                 .filter(order -> order.planned() && order.card() == null)
                 .map(Order::id)
                 .forEach(inFlight::add);
-        this.transfers = rows.transfers.stream()
-                .filter(transfer -> transfer.order() != null)
-                .collect(Collectors.groupingBy(transfer -> order(transfer)));
+        this.transfers = rows.transfers.stream().collect(Collectors.groupingBy(transfer -> order(transfer)));
         this.refunds = rows.refunds.stream().collect(Collectors.groupingBy(Refund::order));
         this.notifications = rows.notifications.stream().collect(Collectors.groupingBy(Notification::order));
         this.restocksOfOrder = rows.restocks.stream().collect(Collectors.groupingBy(Restock::order));
@@ -75,7 +73,6 @@ final class OrderCheck {
             }
         }
         orphans();
-        findings.count("transfers", rows.transfers.size());
         findings.count("reservations", rows.reservations.size());
         findings.count("notifications", rows.notifications.size());
     }
@@ -279,24 +276,6 @@ final class OrderCheck {
                 "notification-without-order",
                 notifications,
                 ofOrder -> ofOrder.getFirst().merchant());
-        rows.transfers.stream()
-                .filter(transfer -> transfer.order() == null && needsOrder(transfer))
-                .forEach(transfer -> findings.add(
-                        "transfer-without-order",
-                        transfer.id(),
-                        transfer.id().toString(),
-                        null,
-                        transfer.kind() + " of " + Amounts.format(transfer.amount(), transfer.currency()),
-                        transfer.currency(),
-                        transfer.amount()));
-    }
-
-    private static boolean needsOrder(Transfer transfer) {
-        return switch (transfer.kind()) {
-            case DEPOSIT, WITHDRAWAL, FEE, SETTLEMENT -> false;
-            case ADJUSTMENT, RETURN, PAY_OUT -> transfer.workOrder() == null;
-            default -> true;
-        };
     }
 
     private <T> void orphans(String rule, Map<UUID, T> byOrder, Function<T, @Nullable String> merchant) {

@@ -23,7 +23,7 @@ public record PublishedEvent(
         UUID id, TopicPartition partition, long offset, String key, String type, String source, Instant time) {
 
     /** Topics that other systems may write to. Their headers are not trusted. */
-    static final Set<String> PUBLIC_TOPICS = Set.of("order.requests", "ops.commands");
+    public static final Set<String> PUBLIC_TOPICS = Set.of("order.requests", "ops.commands");
 
     private static final String OWN_SOURCES = "/paysaga/";
 

@@ -1,6 +1,7 @@
 package dev.paysaga.reconciliation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paysaga.events.Amounts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of all statements about one window. */
@@ -109,7 +112,10 @@ final class StatementRows {
     final List<Refund> refunds = new ArrayList<>();
     final Map<UUID, Reservation> reservations = new HashMap<>();
     final List<Restock> restocks = new ArrayList<>();
+
+    /** Only those of an order. */
     final List<Transfer> transfers = new ArrayList<>();
+
     final Map<UUID, Payment> payments = new HashMap<>();
     final Map<UUID, CardPayment> cardPayments = new HashMap<>();
     final List<Notification> notifications = new ArrayList<>();
@@ -134,7 +140,10 @@ final class StatementRows {
             "account", List.of("transfers", "payments", "refunds", "cardPayments", "providerCalls"),
             "notification", List.of("notifications", "cardNotifications"));
 
-    private static final List<String> COMMON = List.of("outbox", "inbox", "parkedEvents", "workOrders");
+    private static final List<String> COMMON = List.of("outbox", "inbox", "parkedEventsInWindow", "workOrdersInWindow");
+
+    /** Replicas of 0.8.0 list all open parked events and work orders for each window. */
+    private static final List<String> COMMON_OF_0_8 = List.of("outbox", "inbox", "parkedEvents", "workOrders");
 
     /** The state of a refund in account-service that its next inquiry can complete. */
     private static final int PENDING = 7;
@@ -150,9 +159,10 @@ final class StatementRows {
     static StatementRows of(Statements statements, Window window, Findings findings) {
         var rows = new StatementRows(findings);
         for (String service : Statements.SERVICES) {
-            var sections = new ArrayList<>(SECTIONS.getOrDefault(service, List.of()));
-            sections.addAll(COMMON);
-            statements.read(service, window, sections, (section, row) -> rows.add(service, section, row));
+            BiConsumer<String, JsonNode> add = (section, row) -> rows.add(service, section, row);
+            if (!statements.readIfKnown(service, window, sections(service, COMMON), add)) {
+                statements.read(service, window, sections(service, COMMON_OF_0_8), add);
+            }
         }
         // An outside refund can be posted one inquiry before the order learns of it.
         rows.withPendingRefund.stream()
@@ -160,6 +170,11 @@ final class StatementRows {
                         rows.cardPayments.getOrDefault(order, CardPayment.NONE).scheduled())
                 .forEach(rows.planned::add);
         return rows;
+    }
+
+    private static List<String> sections(String service, List<String> common) {
+        return Stream.concat(SECTIONS.getOrDefault(service, List.of()).stream(), common.stream())
+                .toList();
     }
 
     /** The events in any outbox or inbox. */
@@ -221,22 +236,23 @@ final class StatementRows {
                         row.path(row.has("reference") ? "reference" : "refundNo")
                                 .asText("")));
             case "outbox" -> outboxes.put(id(row, "id"), announced(service, row));
-            case "inbox" ->
-                inboxes.computeIfAbsent(text(row, "consumer"), consumer -> new HashMap<>())
-                        .put(
-                                id(row, "eventId"),
-                                new InboxRow(
-                                        id(row, "eventId"),
-                                        text(row, "topic"),
-                                        Instant.parse(text(row, "receivedAt")),
-                                        row.path("skipped").asBoolean(false)));
-            case "parkedEvents" -> parked(row);
-            case "workOrders" -> {
-                waitingForDecision.add(id(row, "aggregateId"));
-                if ("EVENT_PARKED".equals(row.path("kind").textValue())) {
-                    withUnhandledEvents.add(id(row, "aggregateId"));
+            case "inbox" -> {
+                if (isBetweenServices(row)) {
+                    inboxes.computeIfAbsent(text(row, "consumer"), consumer -> new HashMap<>())
+                            .put(
+                                    id(row, "eventId"),
+                                    new InboxRow(
+                                            id(row, "eventId"),
+                                            text(row, "topic"),
+                                            Instant.parse(text(row, "receivedAt")),
+                                            row.path("skipped").asBoolean(false)));
                 }
             }
+            case "parkedEventsInWindow", "parkedEvents" -> parked(row);
+            case "workOrdersInWindow", "workOrders" ->
+                waits(
+                        id(row, "aggregateId"),
+                        "EVENT_PARKED".equals(row.path("kind").textValue()));
             default ->
                 throw new StatementUnavailable(
                         "the statement of " + service + " has a section that was not requested: " + section);
@@ -246,15 +262,26 @@ final class StatementRows {
     /** An order with a parked event waits for a decision, too. */
     private void parked(JsonNode row) {
         UUID event = uuid(row.path("eventId").textValue());
-        if (event != null) {
+        if (event != null && isBetweenServices(row)) {
             parked.computeIfAbsent(text(row, "consumer"), consumer -> new HashSet<>())
                     .add(event);
         }
-        UUID order = uuid(row.path("key").textValue());
-        if (order != null) {
+        waits(uuid(row.path("key").textValue()), true);
+    }
+
+    /** The orders are the first section of the first statement, so all are known by now. */
+    private void waits(@Nullable UUID order, boolean unhandled) {
+        if (order != null && orders.containsKey(order)) {
             waitingForDecision.add(order);
-            withUnhandledEvents.add(order);
+            if (unhandled) {
+                withUnhandledEvents.add(order);
+            }
         }
+    }
+
+    /** No rule covers other events, and all whose id has no time are in the first window. */
+    private static boolean isBetweenServices(JsonNode event) {
+        return !PublishedEvent.PUBLIC_TOPICS.contains(event.path("topic").asText());
     }
 
     static Order order(JsonNode row) {
@@ -297,7 +324,8 @@ final class StatementRows {
                     row.path("amount").asLong());
             return;
         }
-        transfers.add(new Transfer(
+        findings.count("transfers", 1);
+        var transfer = new Transfer(
                 id(row, "transferId"),
                 text(row, "debitAccount"),
                 text(row, "creditAccount"),
@@ -308,7 +336,27 @@ final class StatementRows {
                 row.path("refundNo").textValue(),
                 uuid(row.path("pendingOf").textValue()),
                 uuid(row.path("workOrderId").textValue()),
-                row.path("providerRef").textValue()));
+                row.path("providerRef").textValue());
+        if (transfer.order() != null) {
+            transfers.add(transfer);
+        } else if (needsOrder(transfer)) {
+            findings.add(
+                    "transfer-without-order",
+                    transfer.id(),
+                    transfer.id().toString(),
+                    null,
+                    transfer.kind() + " of " + Amounts.format(transfer.amount(), transfer.currency()),
+                    transfer.currency(),
+                    transfer.amount());
+        }
+    }
+
+    private static boolean needsOrder(Transfer transfer) {
+        return switch (transfer.kind()) {
+            case DEPOSIT, WITHDRAWAL, FEE, SETTLEMENT -> false;
+            case ADJUSTMENT, RETURN, PAY_OUT -> transfer.workOrder() == null;
+            default -> true;
+        };
     }
 
     /** An id in the window that lists this transfer. A difference closes when the window of its id no longer has it. */

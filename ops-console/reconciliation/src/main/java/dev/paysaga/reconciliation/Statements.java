@@ -22,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the statements of the services ({@code GET /v1/statement}) row by row. */
 public final class Statements {
@@ -37,7 +38,14 @@ public final class Statements {
     private static final int TRIES = 5;
     private static final long BETWEEN_TRIES = TimeUnit.SECONDS.toNanos(2);
     private static final int OK = 200;
+    private static final int UNKNOWN_SECTION = 400;
     private static final int BUSY = 503;
+
+    /** The sections {@code eventSample} and {@code orderSample} have one of this many rows. */
+    private static final int SAMPLED = 1000;
+
+    /** An id can name a later time, but a window cannot. */
+    private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -66,11 +74,18 @@ public final class Statements {
      * @throws StatementUnavailable if the service does not answer, or the statement ends early
      */
     void read(String service, Window window, List<String> sections, BiConsumer<String, JsonNode> row) {
-        try (InputStream body = open(service, address(service, window, sections));
-                JsonParser parser = JSON.createParser(body)) {
-            if (!parse(parser, row)) {
+        if (!readIfKnown(service, window, sections, row)) {
+            throw new StatementUnavailable(service + " refuses to state " + String.join(", ", sections));
+        }
+    }
+
+    /** @return false, before any row, if the service lacks one of the sections, as a replica of the previous release can */
+    boolean readIfKnown(String service, Window window, List<String> sections, BiConsumer<String, JsonNode> row) {
+        try (InputStream body = open(service, address(service, window, sections))) {
+            if (body != null && !parse(JSON.createParser(body), row)) {
                 throw new StatementUnavailable("the statement of " + service + " broke off");
             }
+            return body != null;
         } catch (IOException e) {
             throw new StatementUnavailable("the statement of " + service + " cannot be read: " + e.getMessage(), e);
         }
@@ -117,6 +132,33 @@ public final class Statements {
         } while (cuts.total > before && cuts.times.size() < enough);
         counted.accept(cuts.total);
         return cuts.times;
+    }
+
+    /**
+     * Cuts a range of time into windows with about this many rows each, whether or not these have an order: rejected requests and parked
+     * records have none. All rows of one millisecond stay together.
+     *
+     * @return the beginnings of all windows but the first
+     * @throws StatementUnavailable if a statement cannot be read
+     */
+    public List<Instant> cutByRows(Window time, int rows) {
+        var sample = new ArrayList<Instant>();
+        for (String service : SERVICES) {
+            List<String> sections =
+                    service.equals("order") ? List.of("eventSample") : List.of("eventSample", "orderSample");
+            readIfKnown(
+                    service, time, sections, (section, row) -> sample.add(Window.time(StatementRows.id(row, "id"))));
+        }
+        sample.sort(null);
+        var cuts = new ArrayList<Instant>();
+        int first = 0;
+        for (int i = 1; i < sample.size() && sample.get(i).isBefore(LATEST); i++) {
+            if (i - first >= rows / SAMPLED && sample.get(i).isAfter(sample.get(i - 1))) {
+                cuts.add(sample.get(i));
+                first = i;
+            }
+        }
+        return cuts;
     }
 
     /** Orders are sorted by when they were placed. If they were not, windows would be larger, and still complete. */
@@ -166,7 +208,7 @@ public final class Statements {
         return base.resolve("v1/statement" + query);
     }
 
-    private InputStream open(String service, URI uri) throws IOException {
+    private @Nullable InputStream open(String service, URI uri) throws IOException {
         for (int attempt = 1; ; attempt++) {
             HttpURLConnection connection = connect(uri);
             int status = connection.getResponseCode();
@@ -174,6 +216,9 @@ public final class Statements {
                 return connection.getInputStream();
             }
             String problem = problem(connection);
+            if (status == UNKNOWN_SECTION && problem.contains("sections")) {
+                return null;
+            }
             if (status != BUSY || attempt == TRIES) {
                 throw new StatementUnavailable(service + " does not state anything: " + status + " " + problem);
             }

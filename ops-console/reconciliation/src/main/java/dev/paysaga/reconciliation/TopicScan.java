@@ -22,6 +22,10 @@ public final class TopicScan implements EventLog, AutoCloseable {
 
     private static final int MAX_POLL_RECORDS = 5_000;
     private static final int MAX_BUFFERED = 100_000;
+
+    /** Of a key or a header. Those of the services are shorter, and others can fill a whole record. */
+    private static final int LONGEST_TEXT = 200;
+
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** A request for end offsets waits behind the fetch that the consumer has already sent. */
@@ -50,7 +54,9 @@ public final class TopicScan implements EventLog, AutoCloseable {
         all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, KafkaLog.ISOLATION.toString());
-        this.topics = topics;
+        this.topics = topics.stream()
+                .filter(topic -> !PublishedEvent.PUBLIC_TOPICS.contains(topic))
+                .toList();
         this.listener = listener;
         this.admins = new AdminClients(settings);
         this.spool = new EventSpool(Path.of(System.getProperty("java.io.tmpdir")), windows, MAX_BUFFERED);
@@ -97,8 +103,19 @@ public final class TopicScan implements EventLog, AutoCloseable {
     private void add(ConsumerRecord<byte[], byte[]> record) {
         PublishedEvent event = PublishedEvent.of(record);
         if (event != null) {
-            spool.add(event);
+            spool.add(new PublishedEvent(
+                    event.id(),
+                    event.partition(),
+                    event.offset(),
+                    cut(event.key()),
+                    cut(event.type()),
+                    cut(event.source()),
+                    event.time()));
         }
+    }
+
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), LONGEST_TEXT));
     }
 
     private long remaining(Map<TopicPartition, Long> ends) {

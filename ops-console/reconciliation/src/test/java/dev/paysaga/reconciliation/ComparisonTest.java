@@ -147,6 +147,71 @@ class ComparisonTest {
         assertThat(world.cut(5)).isEmpty();
     }
 
+    @Test
+    void windows_have_a_limited_number_of_rows_without_orders() {
+        for (String sample :
+                List.of("order/eventSample 1 5 5", "account/eventSample 2 3 5 5 6", "inventory/orderSample 4 7 8 9")) {
+            String[] words = sample.split(" ");
+            Stream.of(words)
+                    .skip(1)
+                    .forEach(ms -> world.add(words[0], "{'id':'%s'}", new UUID(Long.parseLong(ms) << 16, 0)));
+        }
+        world.add("order/eventSample", "{'id':'%s'}", new UUID(-1, -1));
+        Statements statements = world.statements(Duration.ofMinutes(1));
+
+        assertThat(statements.cutByRows(Window.ALL, 3000))
+                .extracting(Instant::toEpochMilli)
+                .containsExactly(4L, 6L, 9L);
+        assertThat(statements.cutByRows(Window.ALL, 1000)).hasSize(8);
+
+        world.previousRelease = true;
+        assertThat(statements.cutByRows(Window.ALL, 1000)).isEmpty();
+    }
+
+    @Test
+    void a_window_holds_no_row_that_concerns_neither_its_orders_nor_events_between_services() {
+        world.add(
+                "order/inbox",
+                "{'eventId':'%s','topic':'order.requests','consumer':'order','receivedAt':'%s'}",
+                id(60),
+                World.NOW);
+        world.add(
+                "order/parkedEvents",
+                "{'consumer':'order','topic':'order.requests','eventId':'%s','key':'%s'}",
+                id(61),
+                id(62));
+        world.add("order/workOrders", "{'kind':'EVENT_PARKED','aggregateId':'%s'}", id(61));
+        world.add(
+                "account/transfers",
+                "{'transferId':'%s','debitAccount':'a','creditAccount':'b','currency':'EUR','kind':'DEPOSIT'}",
+                id(63));
+        var findings = new Findings();
+
+        StatementRows rows = StatementRows.of(world.statements(Duration.ofMinutes(1)), Window.ALL, findings);
+
+        assertThat(rows.eventIds()).doesNotContain(id(60));
+        assertThat(rows.parked).isEmpty();
+        assertThat(rows.waitingForDecision).isEmpty();
+        assertThat(rows.transfers).hasSize(5);
+        assertThat(findings.report().counts()).containsEntry("transfers", 6L);
+    }
+
+    @Test
+    void differences_beyond_a_thousand_of_one_rule_are_counted_and_hide_no_other_rule() {
+        for (int number = 100; number < 1_350; number++) {
+            world.event(number, "order", "order.events", "OrderRejected", id(99));
+            world.lose(number);
+        }
+        world.remove("notification/notifications", CANCELED);
+
+        Report report = world.compare();
+
+        assertThat(report.differences())
+                .hasSize(1_001)
+                .anyMatch(found -> found.rule().equals("merchant-not-told"));
+        assertThat(report.text()).endsWith("  ✗ event-lost: 250 more, not listed\n  1251 differences\n");
+    }
+
     /** What is damaged, and every difference that it makes: rule, subject, and by how much. */
     static Stream<Arguments> damages() {
         return Stream.of(
@@ -545,8 +610,10 @@ class ComparisonTest {
         assertThat(world.compare().text()).contains("no difference").doesNotContain("not judged");
     }
 
-    @Test
-    void a_parked_event_may_be_missing_in_the_inbox() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_parked_event_may_be_missing_in_the_inbox(boolean previousRelease) {
+        world.previousRelease = previousRelease;
         world.remove("account/inbox", id(21));
         world.add("account/parkedEvents", "{'consumer':'account','eventId':'%s','key':'%s'}", id(21), PAID);
 

@@ -18,7 +18,8 @@ final class ReportTest {
             0 | 0 | no difference in balances and stock, but no order was compared: there is none
             """)
     void the_books_balance_only_if_an_order_was_compared(long orders, long inProgress, String conclusion) {
-        var report = new Report(List.of(), Map.of(Report.ORDERS, orders, Report.NOT_COMPARED, inProgress), Set.of());
+        var report = new Report(
+                List.of(), Map.of(), Map.of(Report.ORDERS, orders, Report.NOT_COMPARED, inProgress), Set.of());
 
         assertThat(report.text().lines()).last().isEqualTo("  " + conclusion);
     }

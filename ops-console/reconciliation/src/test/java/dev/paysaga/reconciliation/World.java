@@ -45,6 +45,9 @@ final class World implements AutoCloseable, EventLog {
 
     private volatile String frozen = "";
 
+    /** Whether the services have only the sections of 0.8.0. */
+    volatile boolean previousRelease;
+
     /** When the comparison runs. */
     Instant now = NOW;
 
@@ -101,7 +104,12 @@ final class World implements AutoCloseable, EventLog {
             byte[] body =
                     statement(service, exchange.getRequestURI().getQuery()).getBytes(StandardCharsets.UTF_8);
             boolean allowed = "Bearer ops".equals(exchange.getRequestHeaders().getFirst("Authorization"));
-            exchange.sendResponseHeaders(allowed ? 200 : 403, body.length);
+            boolean unknown =
+                    previousRelease && exchange.getRequestURI().getQuery().matches(".*(InWindow|Sample).*");
+            if (unknown) {
+                body = "sections must be among".getBytes(StandardCharsets.UTF_8);
+            }
+            exchange.sendResponseHeaders(unknown ? 400 : allowed ? 200 : 403, body.length);
             if (service.equals(frozen)) {
                 exchange.getResponseBody().write(body, 0, 1);
                 exchange.getResponseBody().flush();
@@ -286,7 +294,7 @@ final class World implements AutoCloseable, EventLog {
         return new Comparison(statements(silence), this, Clock.fixed(now, ZoneOffset.UTC));
     }
 
-    private Statements statements(Duration silence) {
+    Statements statements(Duration silence) {
         return new Statements(
                 Statements.SERVICES.stream()
                         .collect(Collectors.toMap(
@@ -317,7 +325,9 @@ final class World implements AutoCloseable, EventLog {
         ObjectNode statement = JSON.createObjectNode();
         statement.putObject("watermark").put("takenAt", NOW.toString());
         for (String section : wanted.split(",")) {
-            statement.putArray(section).addAll(rows.getOrDefault(service + "/" + section, List.of()));
+            statement
+                    .putArray(section)
+                    .addAll(rows.getOrDefault(service + "/" + section.replace("InWindow", ""), List.of()));
         }
         return statement.put("complete", true).toString();
     }

@@ -3,6 +3,7 @@ package dev.paysaga.console.differences;
 import dev.paysaga.console.shared.ConsoleProperties;
 import dev.paysaga.events.WorkOrderKind;
 import dev.paysaga.reconciliation.Difference;
+import dev.paysaga.reconciliation.Report;
 import dev.paysaga.reconciliation.Window;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.outbox.Outbox;
@@ -60,13 +61,27 @@ final class DifferenceService {
      * @param compared the orders that it compared
      * @param balances whether it checked what belongs to no order
      */
-    void save(List<Difference> found, Collection<Window> compared, boolean balances) {
+    void save(Report report, Collection<Window> compared, boolean balances) {
         var ids = new ArrayList<UUID>();
-        for (Difference difference : found) {
-            ids.add(save(difference));
-        }
-        differences.notFoundAgain(ids, compared, balances).forEach(this::close);
+        report.differences().forEach(difference -> ids.add(save(difference)));
+        report.unlisted().forEach((rule, more) -> ids.add(save(unlisted(rule, more))));
+        // A difference that is not listed may still exist.
+        differences
+                .notFoundAgain(ids, compared, balances, report.unlisted().keySet())
+                .forEach(this::close);
         differences.due(properties.settling()).forEach(this::report);
+    }
+
+    /** The count is its amount, so that a write-off does not hide further ones. */
+    private static Difference unlisted(String rule, long more) {
+        return new Difference(
+                "too-many-differences",
+                rule,
+                more + " more differences of this rule are not listed",
+                null,
+                null,
+                null,
+                more);
     }
 
     int countOpen() {

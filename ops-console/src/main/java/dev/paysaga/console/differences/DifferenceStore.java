@@ -99,18 +99,26 @@ public final class DifferenceStore {
      * @param found ids of those that it found
      * @param compared differences about other orders are left out
      * @param balances whether it checked what belongs to no order
+     * @param incomplete rules of which it did not list all differences; they are left out
      */
     public List<RecordedDifference> notFoundAgain(
-            Collection<UUID> found, Collection<Window> compared, boolean balances) {
+            Collection<UUID> found, Collection<Window> compared, boolean balances, Collection<String> incomplete) {
         Windows windows = Windows.of(compared);
-        return jdbc.query(SELECT + """
-                         where gone_at is null and id <> all(?)
+        return jdbc.query(
+                SELECT + """
+                         where gone_at is null and id <> all(?) and rule <> all(?)
                            and (since is null and ?
                                 or exists (select from unnest(?::timestamptz[], ?::timestamptz[]) as done (since, until)
                                             where differences.since is not null
                                               and (done.since is null or differences.since >= done.since)
                                               and (done.until is null or differences.since < done.until)))
-                        """, ROW, found.toArray(UUID[]::new), balances, windows.since(), windows.until());
+                        """,
+                ROW,
+                found.toArray(UUID[]::new),
+                incomplete.toArray(String[]::new),
+                balances,
+                windows.since(),
+                windows.until());
     }
 
     /** Open differences without a work order that were found more than once, first this long ago or earlier. */

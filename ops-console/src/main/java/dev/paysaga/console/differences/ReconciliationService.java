@@ -196,13 +196,14 @@ final class ReconciliationService {
                 .forEach(again::add);
         transaction.executeWithoutResult(status -> {
             reconciliations.recordProgress(lease);
-            differences.save(report.differences(), parts.compared, parts.balances);
+            differences.save(report, parts.compared, parts.balances);
             orders.finish(lease.reconciliationId(), parts.compared, again);
             orders.recordChecked(parts.balances, parts.olderOrders);
             advance.run();
             // Otherwise the books would look clean whenever balances and older orders were skipped.
-            int found =
-                    parts.balances && parts.olderOrders ? report.differences().size() : differences.countOpen();
+            int found = parts.balances && parts.olderOrders
+                    ? Math.clamp(report.found(), 0, Integer.MAX_VALUE)
+                    : differences.countOpen();
             reconciliations.finish(
                     lease, report.counts(), found, parts.failures.isEmpty() ? null : String.join("; ", parts.failures));
         });

@@ -198,11 +198,12 @@ public final class EventStore implements EventLog, AutoCloseable {
                 """
                 select event_id, topic, partition, "offset", key, type, source, at
                   from published_events
-                 where event_id >= ? and event_id < ?
+                 where event_id >= ? and event_id < ? and topic <> all(?)
                 """,
                 EventStore::read,
                 window.from() == null ? FIRST_ID : id(window.from()),
-                window.to() == null ? LAST_ID : id(window.to()));
+                window.to() == null ? LAST_ID : id(window.to()),
+                PublishedEvent.PUBLIC_TOPICS.toArray(String[]::new));
     }
 
     /** The recorded events with this key, such as an order's id, by time. */

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.paysaga.console.recording.EventStore;
 import dev.paysaga.console.shared.ConsoleProperties;
+import dev.paysaga.reconciliation.Difference;
 import dev.paysaga.reconciliation.KafkaLog;
 import dev.paysaga.reconciliation.PublishedEvent;
+import dev.paysaga.reconciliation.Report;
 import dev.paysaga.reconciliation.Statements;
 import dev.paysaga.reconciliation.TopicScan;
 import dev.paysaga.reconciliation.Window;
@@ -73,6 +75,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** Reconciles statements of four stub services, with a real database and broker. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
@@ -266,6 +269,32 @@ class ConsoleIT {
         await(() -> reported() == 1);
 
         assertThat(differences.open().getFirst().id()).as("another one").isNotEqualTo(asked);
+    }
+
+    @Test
+    void a_difference_stays_open_while_its_rule_has_unlisted_ones(
+            @Autowired DifferenceService service, @Autowired TransactionOperations transaction) {
+        var listed = List.of(new Difference("oversold", "m/a", ""), new Difference("shelf-differs", "m/a", ""));
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            service.save(new Report(listed, Map.of(), Map.of(), Set.of()), List.of(), true);
+
+            service.save(new Report(List.of(), Map.of("oversold", 7L), Map.of(), Set.of()), List.of(), true);
+
+            assertThat(differences.open())
+                    .extracting(found -> found.rule() + " " + found.subject() + " " + found.amount())
+                    .containsExactlyInAnyOrder("oversold m/a null", "too-many-differences oversold 7");
+        });
+    }
+
+    @Test
+    void requests_of_other_systems_are_in_no_window() {
+        UUID id = new UUID(-2, 1);
+        events.insert(List.of(new PublishedEvent(
+                id, new TopicPartition("order.requests", 0), 0, "", "OrderRequested", "/shop", Instant.now())));
+
+        assertThat(events.read(Window.ALL)).extracting(PublishedEvent::id).doesNotContain(id);
+        jdbc.update("delete from published_events where event_id = ?", id);
     }
 
     @Test
@@ -875,8 +904,9 @@ class ConsoleIT {
             producer.abortTransaction();
         }
 
-        assertThat(events.read(new Window(null, null)))
-                .noneMatch(event -> event.key().equals(id.toString()));
+        events.catchUp();
+
+        assertThat(events.withKey(id.toString())).isEmpty();
     }
 
     @Test

@@ -80,6 +80,25 @@ final class Statement {
                       from work_orders
                      where status = 'OPEN'
                     """),
+            new StatementSection("parkedEventsInWindow", """
+                    select consumer, topic, nullif(key, '') as key, event_id
+                      from parked_events
+                     where closed_at is null
+                       and (event_id >= :fromEvent and event_id < :toEvent
+                            or lower(key) collate "C" >= cast(:fromId as text) and lower(key) collate "C" < cast(:toId as text))
+                    """),
+            new StatementSection("workOrdersInWindow", """
+                    select kind, aggregate_id
+                      from work_orders
+                     where status = 'OPEN' and aggregate_id >= :fromId and aggregate_id < :toId
+                    """),
+            new StatementSection("eventSample", """
+                    select id
+                      from (select id from outbox
+                            union all select event_id from inbox
+                            union all select event_id from parked_events where closed_at is null) as events
+                     where id >= :fromEvent and id < :toEvent and uuid_hash(id) % 1000 = 0
+                    """),
             // With a window, its first id is that of no order.
             new StatementSection("decisions", """
                     select exists (select from work_orders where aggregate_id = :fromId) as work_orders,
