@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -73,7 +72,7 @@ final class KubernetesScenarios {
     private void local() throws IOException {
         prepare();
         String version = Repository.version();
-        List<String> upgrade = KubernetesReadme.commands("Upgrade");
+        String upgrade = KubernetesReadme.commands("Upgrade").getFirst();
         var steps = new LinkedHashMap<String, Runnable>();
         for (String service : Databases.ALL) {
             steps.put(service, () -> delete(service));
@@ -202,7 +201,7 @@ final class KubernetesScenarios {
     }
 
     /** Runs the README's commands with this cluster's Deployments. The new version is the same build under another tag. */
-    private static void rollOut(List<String> upgrade, String version, String tag) {
+    private static void rollOut(String upgrade, String version, String tag) {
         for (String service : Databases.ALL) {
             String image = "docker.io/paysaga/" + service + ":";
             sh("ctr --namespace k8s.io images tag --force " + image + version + " " + image + tag);
@@ -213,18 +212,11 @@ final class KubernetesScenarios {
                                 .formatted(service, version, tag))
                 .collect(Collectors.joining("\n"));
 
-        sh("set -e\n" + upgrade.getFirst().replace("kubectl apply -k k8s/overlays/site", apply));
-        awaitImages(service -> service.equals("order") ? version : tag);
-
-        sh("set -e\n" + upgrade.getLast());
-        awaitImages(service -> tag);
-    }
-
-    private static void awaitImages(UnaryOperator<String> tagOf) {
+        sh("set -e\n" + upgrade.replace("kubectl apply -k k8s/overlays/site", apply));
         eventually(() -> assertThat(kubectl("get pods -o jsonpath={.items[*].spec.containers[0].image} " + OWN_PODS)
                         .split(" "))
                 .containsExactlyInAnyOrderElementsOf(Databases.ALL.stream()
-                        .map(service -> "paysaga/" + service + ":" + tagOf.apply(service))
+                        .map(service -> "paysaga/" + service + ":" + tag)
                         .toList()));
     }
 

@@ -438,6 +438,12 @@ final class ReleasedDataIT {
             super("0.8.0");
         }
 
+        /** The deposit and the receipt behind the order restored-uncovered were lost. */
+        @Override
+        List<String> recordedDifferences() {
+            return List.of("wallet-overdrawn", "oversold");
+        }
+
         @Override
         List<String> provenSources() {
             return List.of("bank PROVEN 19500", "giro PROVEN 3100", "savings PROVEN 4600", "stripe PROVEN 2660");
@@ -560,8 +566,13 @@ final class ReleasedDataIT {
                     .isNotEmpty();
         }
 
+        /** The rules that the recorded data breaks on purpose. */
+        List<String> recordedDifferences() {
+            return List.of();
+        }
+
         @Test
-        void reconciliation_finds_no_difference() {
+        void reconciliation_finds_no_new_difference() {
             Map<String, URI> addresses =
                     SERVICES.stream().collect(Collectors.toMap(name -> name, name -> services.address(name, "/")));
             var statements = new Statements(addresses, ReleasedDataIT::operator);
@@ -571,8 +582,10 @@ final class ReleasedDataIT {
 
             assertThat(report.differences())
                     .as("apart from the age of the data: this test runs no provider and imports no new statement")
-                    .allMatch(difference -> List.of("provider-changes-stale", "statement-missing")
-                            .contains(difference.rule()));
+                    .map(difference -> difference.rule())
+                    .filteredOn(rule -> !List.of("provider-changes-stale", "statement-missing")
+                            .contains(rule))
+                    .containsExactlyInAnyOrderElementsOf(recordedDifferences());
             assertThat(report.counts())
                     .containsEntry("orders", (long) rows("order", "orders"))
                     .containsEntry("transfers", (long) rows("account", "transfers"));

@@ -7,7 +7,7 @@ import dev.paysaga.events.OrderCanceled;
 import dev.paysaga.events.OrderConfirmed;
 import dev.paysaga.events.PageClosureRequested;
 import dev.paysaga.sandbox.TestCard;
-import dev.paysaga.testkit.UtcDay;
+import dev.paysaga.testtools.UtcDay;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.LocalDate;

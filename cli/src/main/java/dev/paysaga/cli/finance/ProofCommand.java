@@ -36,7 +36,6 @@ public final class ProofCommand extends LedgerCommand {
         } else {
             ProofText.print(proof, out);
         }
-        // Release 0.3.0 reports neither, and so fails.
         boolean closed = ProofText.undecided(proof) == 0
                 && (date == null || proof.path("dateFinal").asBoolean());
         if (strict && !json && ProofText.undecided(proof) > 0) {

@@ -52,15 +52,14 @@ public final class ProofText {
         }
     }
 
-    /** Release 0.4.0 does not report what has settled since. */
     static boolean isCleared(JsonNode proof) {
-        return proof.path("cleared").asBoolean(proof.path("proven").asBoolean());
+        return proof.path("cleared").asBoolean();
     }
 
     /** The number of lines that fail a strict proof. Without a date, those are all unmatched ones. */
     static long undecided(JsonNode proof) {
-        long unmatched = proof.path("unmatchedLines").asLong(1);
-        return proof.hasNonNull("date") ? proof.path("undecidedLines").asLong(unmatched) : unmatched;
+        return proof.required(proof.hasNonNull("date") ? "undecidedLines" : "unmatchedLines")
+                .asLong();
     }
 
     private static boolean awaitsProvider(JsonNode item, JsonNode proof) {

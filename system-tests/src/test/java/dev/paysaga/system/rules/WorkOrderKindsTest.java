@@ -53,6 +53,7 @@ final class WorkOrderKindsTest {
     void a_module_opens_exactly_the_kinds_declared_for_it(String modules, @Nullable String service) throws IOException {
         List<String> declared = Arrays.stream(WorkOrderKind.values())
                 .filter(kind -> Objects.equals(kind.service(), service))
+                .filter(kind -> kind != WorkOrderKind.OTHER_SENDER) // only stored work orders have it
                 .map(Enum::name)
                 .toList();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.paysaga.saga.EventIds;
-import dev.paysaga.testkit.UtcDay;
+import dev.paysaga.testtools.UtcDay;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.LocalDate;

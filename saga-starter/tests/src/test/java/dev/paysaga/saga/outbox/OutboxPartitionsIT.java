@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
-import dev.paysaga.testkit.UtcDay;
+import dev.paysaga.testtools.UtcDay;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.LocalDate;
