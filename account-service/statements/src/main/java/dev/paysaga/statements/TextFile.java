@@ -1,6 +1,7 @@
 package dev.paysaga.statements;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,11 +11,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.Reader;
+import java.io.LineNumberReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
-import java.util.function.IntPredicate;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.IOUtils;
@@ -32,29 +33,21 @@ public final class TextFile {
     private static final int HEAD_BYTES = 16 * 1024;
     private static final Pattern UNMARKED_UTF_16 = Pattern.compile("\\x00?([^\\x00]\\x00){3}");
 
-    /** Marks invalid bytes. Unlike U+FFFD, half of a surrogate pair occurs in no valid text. */
-    private static final char INVALID = '\uDC00';
-
-    /** XmlStreamReader's result for text without a declared encoding. No declaration that it can read names this one. */
-    private static final Charset NONE = Charset.forName("x-UTF-16LE-BOM");
-
     private final Bytes bytes;
+    private final Charset stated;
     private final Charset charset;
-    private final boolean marked;
     private final String head;
 
     TextFile(Bytes bytes, @Nullable Charset stated) throws IOException {
         this.bytes = bytes;
-        byte[] first;
-        Charset own;
+        this.stated = Objects.requireNonNullElse(stated, UTF_8);
         try (BOMInputStream in = withoutMark()) {
-            first = in.readNBytes(HEAD_BYTES);
-            own = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : declared(first);
+            byte[] first = in.readNBytes(HEAD_BYTES);
+            Charset named = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : declaredOrStated(first);
+            // Some banks declare UTF-8 and write another charset, so the stated one can correct that.
+            charset = named.equals(UTF_8) && !named.equals(this.stated) && !isValid(UTF_8) ? this.stated : named;
+            head = new String(first, charset);
         }
-        // Some banks declare UTF-8 and write another charset, so the stated one can correct that.
-        marked = own != null && !(own.equals(UTF_8) && stated != null && invalidLine(UTF_8) > 0);
-        charset = own != null && marked ? own : stated == null ? UTF_8 : stated;
-        head = new String(first, charset);
         if (UNMARKED_UTF_16.matcher(head).lookingAt()) {
             throw wrongCharset(1, "the text looks like UTF-16 without a byte order mark (UTF-16LE or UTF-16BE)");
         }
@@ -71,18 +64,17 @@ public final class TextFile {
         }
     }
 
-    private static @Nullable Charset declared(byte[] first) {
-        String raw = new String(first, ISO_8859_1);
-        byte[] start = raw.stripLeading().getBytes(ISO_8859_1);
-        try (var xml =
-                XmlStreamReader.builder().setByteArray(start).setCharset(NONE).get()) {
+    private Charset declaredOrStated(byte[] first) {
+        String start = new String(first, ISO_8859_1).stripLeading();
+        try (var xml = XmlStreamReader.builder()
+                .setByteArray(start.getBytes(ISO_8859_1))
+                .setCharset(stated)
+                .get()) {
             Charset named = Charset.forName(xml.getEncoding());
-            if (named.equals(NONE)
-                    || (UNMARKED_UTF_16.matcher(raw).lookingAt()
-                            && !named.name().startsWith("UTF-16"))) {
-                return null;
+            // A declaration can be wrong about UTF-16 in both ways. If it is right, the result has a byte order.
+            if (UNMARKED_UTF_16.matcher(start).lookingAt() && !named.name().matches("UTF-16[BL]E")) {
+                return stated;
             }
-            // Real UTF-16 is reported with its byte order. Without one, the declaration was readable as single bytes.
             return named.equals(UTF_16) ? UTF_8 : named;
         } catch (IOException | IllegalArgumentException e) {
             throw StatementException.malformed(
@@ -90,17 +82,13 @@ public final class TextFile {
         }
     }
 
-    /** Refuses invalid bytes, and UTF-8 that a stated charset would garble. */
+    /** Refuses invalid bytes, and valid ones that the charset would garble. */
     void verify() throws IOException {
-        int line = invalidLine(charset);
-        if (line > 0) {
-            throw wrongCharset(line, "the text is not " + charset);
+        if (!isValid(charset)) {
+            throw wrongCharset(invalidLine(charset), "the text is not " + charset);
         }
-        if (!marked && !charset.name().startsWith("UTF-") && invalidLine(UTF_8) == 0) {
-            line = firstLine(UTF_8, character -> character > 0x7F);
-            if (line > 0) {
-                throw wrongCharset(line, "the text is valid UTF-8, but the stated charset is " + charset);
-            }
+        if (charset.equals(stated) && !stated.name().startsWith("UTF-") && isValid(UTF_8) && !isValid(US_ASCII)) {
+            throw wrongCharset(invalidLine(US_ASCII), "the text is valid UTF-8, but the stated charset is " + stated);
         }
     }
 
@@ -111,39 +99,27 @@ public final class TextFile {
 
     /** What is read from this is valid only if {@link #verify} passes. */
     BufferedReader open() throws IOException {
-        return new BufferedReader(reader(charset));
+        return new BufferedReader(new InputStreamReader(withoutMark(), charset));
     }
 
-    private int invalidLine(Charset in) throws IOException {
-        return firstLine(in, character -> character == INVALID);
-    }
-
-    /** @return 0 if no character matches */
-    private int firstLine(Charset in, IntPredicate matches) throws IOException {
-        try (Reader text = reader(in)) {
-            char[] block = new char[8192];
-            char previous = 0;
-            int line = 1;
-            for (int length = text.read(block); length >= 0; length = text.read(block)) {
-                for (int i = 0; i < length; previous = block[i++]) {
-                    if (block[i] == '\r' || (block[i] == '\n' && previous != '\r')) {
-                        line++;
-                    } else if (matches.test(block[i]) && !Character.isHighSurrogate(previous)) {
-                        return line;
-                    }
-                }
-            }
-            return 0;
+    private boolean isValid(Charset in) throws IOException {
+        try (var text = new InputStreamReader(withoutMark(), in.newDecoder())) {
+            IOUtils.consume(text);
+            return true;
+        } catch (CharacterCodingException invalid) {
+            return false;
         }
     }
 
-    private Reader reader(Charset in) throws IOException {
-        return new InputStreamReader(
-                withoutMark(),
-                in.newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPLACE)
-                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
-                        .replaceWith(String.valueOf(INVALID)));
+    /** The strict decoder reports no position. */
+    private int invalidLine(Charset in) throws IOException {
+        try (var text = new LineNumberReader(new InputStreamReader(withoutMark(), in))) {
+            int next = text.read();
+            while (next >= 0 && next != '\uFFFD') {
+                next = text.read();
+            }
+            return text.getLineNumber() + 1;
+        }
     }
 
     private BOMInputStream withoutMark() throws IOException {

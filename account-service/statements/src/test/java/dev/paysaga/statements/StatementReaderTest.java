@@ -160,10 +160,24 @@ class StatementReaderTest {
                 .containsExactly(one(mt940(text)));
     }
 
-    @Test
-    void a_declaration_of_utf_8_overrides_the_stated_charset() {
-        assertThat(StatementReader.read(
-                        CAMT.getBytes(StandardCharsets.UTF_8), null, StandardCharsets.ISO_8859_1, ZoneOffset.UTC))
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # declared | written      | marked | stated
+            UTF-8      | UTF-8        | false  | ISO-8859-1
+            UTF-8      | UTF-8        | false  | UTF-16LE
+            UTF-8      | windows-1252 | false  | windows-1252
+            UTF-8      | UTF-16LE     | false  | UTF-16LE
+            UTF-16     | UTF-16BE     | false  |
+            UTF-16     | UTF-8        | false  |
+            UTF-16     | windows-1252 | false  | windows-1252
+            IBM850     | IBM850       | false  | windows-1252
+            IBM850     | UTF-8        | true   | windows-1252
+            """)
+    void a_byte_order_mark_precedes_the_declaration_and_that_precedes_the_stated_charset(
+            String declared, Charset written, boolean marked, @Nullable Charset stated) {
+        String file = (marked ? "\uFEFF" : "") + CAMT.replace("UTF-8", declared);
+
+        assertThat(StatementReader.read(file.getBytes(written), null, stated, ZoneOffset.UTC))
                 .containsExactly(one(CAMT));
     }
 
