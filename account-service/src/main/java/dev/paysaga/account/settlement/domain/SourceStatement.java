@@ -170,11 +170,15 @@ public record SourceStatement(
                 file);
     }
 
-    /** Stored imports were read as UTF-8 or windows-1252 by default. Another charset can give their lines other texts. */
+    /**
+     * Stored imports were read in the mapping's charset, or else as UTF-8 or windows-1252. Another charset can give their lines other texts.
+     */
     private static String layout(Source source, Statement.Format format) {
         String charset = source.charset();
-        boolean sameTexts =
-                charset == null || charset.matches("UTF-.*|windows-1252") || format == Statement.Format.CAMT_052;
+        boolean inMapping = String.valueOf(source.mapping()).contains("\"charset\"");
+        boolean sameTexts = charset == null
+                || (!inMapping && (charset.startsWith("UTF-") || charset.equals("windows-1252")))
+                || format == Statement.Format.CAMT_052;
         return format
                 + (format == Statement.Format.MAPPED_CSV ? "/" + Objects.hashCode(source.mapping()) : "")
                 + (sameTexts ? "" : "/" + charset);

@@ -181,6 +181,54 @@ class BankHistoryTest {
         history.requireLatestBalance();
     }
 
+    /** The lines cancel out, so only their layout shows that their other texts do not make them new. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # mapping                   | charset before | charset after | new lines
+            {}                          |                | IBM850        | 0
+            {}                          | IBM850         | windows-1252  | 0
+            {"charset": "windows-1252"} |                | UTF-8         | 0
+            {"charset": "ISO-8859-2"}   |                | windows-1252  | 0
+            {}                          |                | windows-1252  | 2
+            """)
+    void other_texts_make_lines_new_only_if_no_corrected_charset_explains_them(
+            String mapping, String before, String after, int added) {
+        history.add(inCharset(mapping, before, "KÃ¶ln"));
+
+        assertThat(history.add(inCharset(mapping, after, "Köln")).entries()).hasSize(added);
+    }
+
+    private static SourceStatement inCharset(String mapping, String charset, String text) {
+        var source = new Source(
+                "main",
+                Source.Type.BANK,
+                "EUR",
+                List.of(),
+                START,
+                ZoneOffset.UTC,
+                0,
+                mapping,
+                charset,
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                false);
+        var file = new Statement(
+                Statement.Format.MAPPED_CSV,
+                null,
+                "EUR",
+                0L,
+                0L,
+                START,
+                0,
+                List.of(line(0, 5, text), line(0, -5, text)));
+        return SourceStatement.select(source, List.of(new StatementFiles.File("", List.of(file))), null, START)
+                .statements()
+                .getFirst();
+    }
+
     @Test
     void a_file_yields_the_lines_of_the_source_between_its_start_and_the_closing_date() {
         var undated = new Line(null, 1, 0, null, Line.Kind.OTHER, null, new Details(null, null, null, null), List.of());
