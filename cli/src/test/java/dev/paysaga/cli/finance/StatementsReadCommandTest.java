@@ -79,6 +79,24 @@ class StatementsReadCommandTest {
                 .contains("malformed: row 3, column 3 (Amount)", "mapping-needed", "Pass --mapping", "no such file");
     }
 
+    @Test
+    void another_charset_is_refused_with_its_line_and_the_option_until_it_is_stated() throws IOException {
+        Files.writeString(file, blocks.get(0).replace("Top-up", "Köln"), StandardCharsets.ISO_8859_1);
+
+        assertThat(run(file.toString())).isOne();
+        assertThat(errors.toString()).contains("wrong-charset: line 2", "--charset");
+        assertThat(run(file.toString(), "--charset", "windows-1252")).isZero();
+        assertThat(output()).contains("Köln DEP-1001");
+    }
+
+    @Test
+    void an_oversized_option_file_is_not_read() throws IOException {
+        Files.writeString(mapping, " ".repeat(2 << 20));
+
+        assertThat(run(file.toString())).isOne();
+        assertThat(errors.toString()).contains("is larger than 1 MB");
+    }
+
     private int run(String... arguments) {
         return new CommandLine(new StatementsReadCommand(new PrintStream(out)))
                 .setErr(new PrintWriter(errors))

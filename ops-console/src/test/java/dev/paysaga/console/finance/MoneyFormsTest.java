@@ -10,6 +10,7 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ class MoneyFormsTest {
             "UTC",
             0,
             null,
-            null,
+            "IBM850",
             null,
             null,
             null,
@@ -63,6 +64,18 @@ class MoneyFormsTest {
                     assertThat(html.toString().contains("method=\"post\" action=\"/finance"))
                             .as(template)
                             .isEqualTo(offered);
+                    assertThat(html.toString().contains("name=\"charset\" value=\"IBM850\""))
+                            .isEqualTo(offered);
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1252, windows-1252, windows-1252", "'', , ''", "IBM850, IBM850,"})
+    void a_form_states_changes_and_removes_the_charset(String typed, String created, String changed) {
+        var fields = new HashMap<>(SourceForm.of(SOURCE).fields());
+        fields.putAll(Map.of("currency", "EUR", "charset", typed));
+
+        assertThat(new SourceForm(fields).creation().get("charset")).isEqualTo(created);
+        assertThat(new SourceForm(fields).changes(SOURCE).get("charset")).isEqualTo(changed);
     }
 }
