@@ -14,7 +14,7 @@ import org.apache.avro.SchemaFormatter;
  * Writes {@code docs/asyncapi.yaml}: topics and events as AsyncAPI 3.0.0, for code generators and catalogues. The consumers are taken from
  * the lists of handlers, as in {@code docs/reference/choreography.md}.
  */
-public final class AsyncApiDocument {
+final class AsyncApiDocument {
 
     private static final List<ServiceRole> SERVICES = ServiceRole.all();
 
@@ -23,7 +23,7 @@ public final class AsyncApiDocument {
     private AsyncApiDocument() {}
 
     /** The document for a version of Paysaga. */
-    public static String text(String version) {
+    static String text(String version) {
         var document = new AsyncApiDocument();
         document.write(version);
         return document.text.toString();

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 
 /** Writes {@code docs/reference/choreography.md} from the decisions of the services: which service does what with which event. */
-public final class ChoreographyDocument {
+final class ChoreographyDocument {
 
     private static final PaymentWorld ONE = PaymentWorld.ofOneOrder();
 
@@ -32,7 +32,7 @@ public final class ChoreographyDocument {
     private ChoreographyDocument() {}
 
     /** The document. */
-    public static String text() {
+    static String text() {
         var document = new ChoreographyDocument();
         document.write();
         return document.text.toString();
