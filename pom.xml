@@ -426,7 +426,7 @@
             <dependency>
                 <groupId>com.stripe</groupId>
                 <artifactId>stripe-java</artifactId>
-                <version>31.1.0</version>
+                <version>33.3.0</version>
             </dependency>
             <dependency>
                 <groupId>com.standardwebhooks</groupId>

@@ -21,7 +21,7 @@ record Endpoints(Account account, URI publicUrl) {
     /** Both lists are from the reference of "Create a Checkout Session". */
     private static final String HOLDABLE =
             "affirm|afterpay_clearpay|alma|amazon_pay|billie|card|cashapp|kakao_pay|klarna|kr_card"
-                    + "|link|mobilepay|naver_pay|payco|paypal|revolut_pay|samsung_pay|satispay";
+                    + "|link|mobilepay|naver_pay|payco|paypal|revolut_pay|samsung_pay|satispay|scalapay|sunbit";
 
     private static final String LOCALES =
             "auto|bg|cs|da|de|el|en|en-GB|es|es-419|et|fi|fil|fr|fr-CA|hr|hu|id|it|ja|ko|lt|lv|ms|mt"

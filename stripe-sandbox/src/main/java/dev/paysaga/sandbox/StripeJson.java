@@ -243,7 +243,7 @@ final class StripeJson {
         ObjectNode json = Json.object()
                 .put("id", "evt_" + account.token + event.number())
                 .put("object", "event")
-                .put("api_version", "2025-12-15.clover")
+                .put("api_version", "2026-07-29.dahlia")
                 .put("created", change.at())
                 .put("livemode", false)
                 .put("type", event.type());

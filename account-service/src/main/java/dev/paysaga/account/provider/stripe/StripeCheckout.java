@@ -11,10 +11,12 @@ import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import dev.paysaga.account.provider.domain.ProviderCall;
 import java.net.URI;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -24,73 +26,80 @@ import org.jspecify.annotations.Nullable;
  * Creates the Checkout Session of one call.
  *
  * @param units the total in Stripe's units
- * @param tag null to send none
- * @param lead the reference, with which the descriptions begin; null for only the order's number
  */
-record StripeCheckout(
-        StripeClient stripe,
-        ProviderCall.Start start,
-        long units,
-        @Nullable UUID tag,
-        @Nullable String lead) {
-    /** The methods whose options take a {@code capture_method}. A method that is missing here is captured at once, which is safe. */
-    private static final List<String> HOLDABLE =
+record StripeCheckout(StripeClient stripe, ProviderCall.Start start, long units) {
+    private static final List<String> HOLDABLE_IN_0_8_0 =
             List.of(("affirm afterpay_clearpay alma amazon_pay billie card cashapp kakao_pay klarna kr_card"
                             + " link mobilepay naver_pay payco paypal revolut_pay samsung_pay satispay")
                     .split(" "));
 
+    /** The methods whose options take a {@code capture_method}. A method that is missing here is captured at once, which is safe. */
+    private static final List<String> HOLDABLE = Stream.concat(
+                    HOLDABLE_IN_0_8_0.stream(), Stream.of("scalapay", "sunbit"))
+            .toList();
+
     private static final List<String> CARD = List.of("card");
-    private static final String MANAGED_PAYMENTS = "managed_payments";
     private static final String METHOD_OPTIONS = "payment_method_options";
 
+    /**
+     * The parameters that differ between releases.
+     *
+     * @param tag null to send none
+     * @param lead the reference, with which the descriptions begin; null for only the order's number
+     * @param optOut whether Managed Payments is turned off, which is on by default for some accounts
+     */
+    private record Form(@Nullable UUID tag, @Nullable String lead, List<String> held, boolean optOut) {}
+
+    /** Stripe replays an outcome only for the same parameters, and an earlier release may have sent this call first. */
     Session create(RequestOptions key) throws StripeException {
         try {
-            return create(key, true, start.anyMethod() ? HOLDABLE : CARD);
-        } catch (IdempotencyException e) {
-            if (lead != null) {
-                // Release 0.5.0 has sent this call with other descriptions.
-                return new StripeCheckout(stripe, start, units, tag, null).create(key);
+            return create(
+                    new Form(start.tag(), start.orderReference(), start.anyMethod() ? HOLDABLE : CARD, true), key);
+        } catch (IdempotencyException used) {
+            for (Form earlier : earlierForms()) {
+                try {
+                    return create(earlier, key);
+                } catch (IdempotencyException | InvalidRequestException other) {
+                    // Parameters can be validated before they are compared, so a refusal says nothing about the first
+                    // send.
+                    used.addSuppressed(other);
+                }
             }
-            if (tag == null) {
-                throw e;
-            }
-            // Release 0.4.0 has sent this call without a tag, and Stripe replays only the same parameters.
-            return new StripeCheckout(stripe, start, units, null, null).create(key);
+            throw used;
         }
     }
 
-    /**
-     * Repeats the request without either of two unconfirmed parts if Stripe refuses it.
-     * One is the opt-out of Managed Payments, which is on by default for some accounts, and documented only for later API versions.
-     * Stripe stores no such validation error under the key. The other is the options of methods that the account may lack; that
-     * refusal might be stored, so its repetition has a key of its own.
-     */
-    private Session create(RequestOptions key, boolean optOut, List<String> held) throws StripeException {
-        SessionCreateParams.Builder session = session(held);
-        if (optOut) {
-            session.putExtraParam(MANAGED_PAYMENTS, Map.of("enabled", false));
+    /** Those of 0.8.0, 0.5.0 and 0.4.0. These releases left the opt-out out if their API version refused it. */
+    private Set<Form> earlierForms() {
+        var forms = new LinkedHashSet<Form>();
+        List<String> held = start.anyMethod() ? HOLDABLE_IN_0_8_0 : CARD;
+        for (boolean optOut : List.of(true, false)) {
+            forms.add(new Form(start.tag(), start.orderReference(), held, optOut));
+            forms.add(new Form(start.tag(), null, held, optOut));
+            forms.add(new Form(null, null, held, optOut));
         }
+        return forms;
+    }
+
+    /** Stripe may refuse the options of methods that the account lacks. That refusal might be stored, so the next request has its own key. */
+    private Session create(Form form, RequestOptions key) throws StripeException {
         try {
-            return stripe.v1().checkout().sessions().create(session.build(), key);
+            return stripe.v1().checkout().sessions().create(session(form).build(), key);
         } catch (InvalidRequestException e) {
-            String param = String.valueOf(e.getParam());
-            if (optOut && "parameter_unknown".equals(e.getCode()) && param.startsWith(MANAGED_PAYMENTS)) {
-                return create(key, false, held);
-            }
-            if (!held.equals(CARD) && param.startsWith(METHOD_OPTIONS)) {
+            if (!form.held.equals(CARD) && String.valueOf(e.getParam()).startsWith(METHOD_OPTIONS)) {
                 return create(
+                        new Form(form.tag, form.lead, CARD, form.optOut),
                         RequestOptions.builder()
                                 .setIdempotencyKey(start.id() + "-card")
-                                .build(),
-                        optOut,
-                        CARD);
+                                .build());
             }
             throw e;
         }
     }
 
     /** Sets no {@code expires_at}: it must be at least 30 minutes ahead, so that a later send of the same call could fail. */
-    private SessionCreateParams.Builder session(List<String> held) {
+    private SessionCreateParams.Builder session(Form form) {
+        String lead = form.lead;
         String orderId = start.orderId().toString();
         Map<String, String> metadata =
                 new TreeMap<>(Map.of(StripeMetadata.ORDER_ID, orderId, StripeMetadata.ORDER_NO, start.orderNo()));
@@ -98,14 +107,19 @@ record StripeCheckout(
             metadata.put(StripeMetadata.REFERENCE, reference);
         }
         SessionCreateParams.Builder session = SessionCreateParams.builder();
-        if (tag != null) {
-            session.putMetadata(StripeMetadata.ACCOUNT, tag.toString());
+        if (form.tag != null) {
+            session.putMetadata(StripeMetadata.ACCOUNT, form.tag.toString());
+        }
+        if (form.optOut) {
+            session.setManagedPayments(SessionCreateParams.ManagedPayments.builder()
+                    .setEnabled(false)
+                    .build());
         }
         PaymentIntentData.Builder intent = PaymentIntentData.builder();
         if (start.anyMethod()) {
             // A manual capture of the whole payment would hide every method that cannot be held.
             var options = new TreeMap<String, Object>();
-            held.forEach(method -> options.put(method, Map.of("capture_method", "manual")));
+            form.held.forEach(method -> options.put(method, Map.of("capture_method", "manual")));
             session.putExtraParam(METHOD_OPTIONS, options);
             metadata.put(StripeMetadata.METHOD, StripeMetadata.ANY_METHOD);
         } else {

@@ -68,13 +68,8 @@ final class StripeProvider implements PaymentProvider {
         try {
             return switch (call) {
                 case ProviderCall.Start start -> {
-                    Session session = new StripeCheckout(
-                                    stripe,
-                                    start,
-                                    units(start.amount(), start.currency()),
-                                    start.tag(),
-                                    start.orderReference())
-                            .create(key);
+                    Session session =
+                            new StripeCheckout(stripe, start, units(start.amount(), start.currency())).create(key);
                     yield accepted(
                             session,
                             new Outcome.NextAction(

@@ -9,7 +9,6 @@ import com.stripe.exception.AuthenticationException;
 import com.stripe.exception.StripeException;
 import com.stripe.net.HttpClient;
 import com.stripe.net.HttpHeaders;
-import com.stripe.net.LiveStripeResponseGetter;
 import com.stripe.net.StripeRequest;
 import com.stripe.net.StripeResponse;
 import java.io.IOException;
@@ -98,7 +97,12 @@ final class StripeTransport implements AutoCloseable {
                 return send(request);
             }
         };
-        return new StripeClient(new LiveStripeResponseGetter(new StripeOptions(apiBase, apiKey), once));
+        return StripeClient.builder()
+                .setApiBase(apiBase)
+                .setApiKey(apiKey)
+                .setMaxNetworkRetries(0)
+                .setHttpClient(once)
+                .build();
     }
 
     private void checkKey(String apiKey) throws AuthenticationException {

@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 abstract class StripeContract extends PaymentProviderContract {
     private static final String SESSIONS = "/v1/checkout/sessions";
     private static final String CARD_PAGE =
-            "mode=payment&payment_method_types[0]=card&payment_intent_data[capture_method]=manual"
+            "mode=payment&payment_method_types[0]=card&payment_intent_data[capture_method]=manual&managed_payments[enabled]=false"
                     + "&adaptive_pricing[enabled]=false&success_url=https://shop.example/done&line_items[0][quantity]=1"
                     + "&line_items[0][price_data][product_data][name]=Tea&line_items[0][price_data][currency]=%s&line_items[0][price_data][unit_amount]=%d";
 
@@ -42,13 +42,8 @@ abstract class StripeContract extends PaymentProviderContract {
     abstract String limitedKey();
 
     @Test
-    void the_pinned_api_version_takes_the_opt_out_of_managed_payments() {
-        assertThat(requestsFor(start(1000, EUR))).isOne();
-    }
-
-    @Test
     void capture_options_are_accepted_for_methods_that_are_not_enabled() {
-        assertThat(requestsFor(anyMethod(1000, EUR))).isEqualTo(requestsFor(start(1000, EUR)));
+        assertThat(requestsFor(anyMethod(1000, EUR))).isOne();
     }
 
     @Test
@@ -111,10 +106,8 @@ abstract class StripeContract extends PaymentProviderContract {
         return requests.get();
     }
 
-    private String cardPage(String currency, long units) {
-        boolean optOut = requestsFor(start(1000, EUR)) == 1;
-        return CARD_PAGE.formatted(currency.toLowerCase(Locale.ROOT), units)
-                + (optOut ? "&managed_payments[enabled]=false" : "");
+    private static String cardPage(String currency, long units) {
+        return CARD_PAGE.formatted(currency.toLowerCase(Locale.ROOT), units);
     }
 
     final void assumeOffered(Page page, String type) throws Exception {

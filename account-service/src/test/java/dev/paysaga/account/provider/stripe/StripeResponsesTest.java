@@ -24,8 +24,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -67,6 +69,9 @@ class StripeResponsesTest {
     /** A request with this parameter is refused. */
     private static volatile String unknown = "";
 
+    /** The parameters with which the key was first used; empty if it is new. */
+    private static volatile Set<String> firstParameters = Set.of();
+
     @BeforeAll
     static void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
@@ -79,6 +84,11 @@ class StripeResponsesTest {
                     exchange.sendResponseHeaders(400, 0);
                     exchange.getResponseBody()
                             .write(UNKNOWN_PARAMETER.formatted(unknown).getBytes(UTF_8));
+                    return;
+                }
+                if (!firstParameters.isEmpty() && !firstParameters.equals(Set.of(form.split("&")))) {
+                    exchange.sendResponseHeaders(400, 0);
+                    exchange.getResponseBody().write("{\"error\": {\"type\": \"idempotency_error\"}}".getBytes(UTF_8));
                     return;
                 }
                 exchange.sendResponseHeaders(status, 0);
@@ -411,16 +421,60 @@ class StripeResponsesTest {
                 .containsExactly("insufficient_funds");
     }
 
-    @ParameterizedTest
-    @CsvSource({"managed_payments, Accepted", "adaptive_pricing, Refused"})
-    void only_the_opt_out_of_managed_payments_is_left_out_if_stripe_does_not_know_it(String parameter, String outcome) {
+    @Test
+    void no_page_is_created_without_the_opt_out_of_managed_payments() {
         PaymentProvider provider = responding(200, PAGE);
-        unknown = parameter;
+        unknown = "managed_payments";
 
-        assertThat(provider.send(PaymentProviderContract.start(1000, "EUR"))
-                        .getClass()
-                        .getSimpleName())
-                .isEqualTo(outcome);
+        assertThat(provider.send(PaymentProviderContract.start(1000, "EUR"))).isInstanceOf(Outcome.Refused.class);
+    }
+
+    /** That release left the opt-out out if its API version refused it. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void a_page_that_0_8_0_has_requested_is_replayed_under_its_key(boolean anyMethod, boolean optOut) {
+        var id = new UUID(0, 1);
+        var sent = new HashSet<>(List.of("""
+                adaptive_pricing[enabled]=false&cancel_url=https://shop.example/&client_reference_id=ID&locale=de\
+                &line_items[0][price_data][currency]=eur&line_items[0][price_data][product_data][name]=Order R-7\
+                &line_items[0][price_data][unit_amount]=1000&line_items[0][quantity]=1&metadata[paysaga_account]=ID\
+                &mode=payment&payment_intent_data[description]=R-7 (Order 1)&success_url=https://shop.example/""".replace("ID", id.toString()).split("&")));
+        for (String metadata : List.of("metadata[paysaga_", "payment_intent_data[metadata][paysaga_")) {
+            sent.addAll(List.of(metadata + "order_id]=" + id, metadata + "order_no]=1", metadata + "reference]=R-7"));
+            if (anyMethod) {
+                sent.add(metadata + "method]=CHECKOUT");
+            }
+        }
+        if (anyMethod) {
+            Stream.of(
+                            ("affirm afterpay_clearpay alma amazon_pay billie card cashapp kakao_pay klarna kr_card link mobilepay"
+                                            + " naver_pay payco paypal revolut_pay samsung_pay satispay")
+                                    .split(" "))
+                    .forEach(method -> sent.add("payment_method_options[" + method + "][capture_method]=manual"));
+        } else {
+            sent.addAll(List.of("payment_method_types[0]=card", "payment_intent_data[capture_method]=manual"));
+        }
+        if (optOut) {
+            sent.add("managed_payments[enabled]=false");
+        }
+        PaymentProvider provider = responding(200, PAGE);
+        firstParameters = sent;
+
+        assertThat(provider.send(new ProviderCall.Start(
+                        id,
+                        id,
+                        1000,
+                        "EUR",
+                        "Order 1",
+                        "https://shop.example/",
+                        anyMethod,
+                        null,
+                        "de",
+                        id,
+                        null,
+                        "R-7")))
+                .isInstanceOf(Outcome.Accepted.class);
+        assertThat(lastKey).isEqualTo(id.toString());
     }
 
     @ParameterizedTest
@@ -617,6 +671,7 @@ class StripeResponsesTest {
         status = code;
         body = text;
         unknown = "";
+        firstParameters = Set.of();
         OTHER_PATHS.put("/v1/disputes", DISPUTES);
         return connect("sk_test_1");
     }
