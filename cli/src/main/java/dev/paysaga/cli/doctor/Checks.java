@@ -168,7 +168,7 @@ final class Checks {
 
     private List<Finding> topics() {
         try (var states = new TopicStates(Map.of("bootstrap.servers", system.bootstrapServers()))) {
-            return ServiceRules.topics(states.retentions(PaymentSaga.topics()), new PaymentSaga()::isOpen);
+            return ServiceRules.topics(states.retentions(PaymentSaga.topics()));
         }
     }
 

@@ -13,8 +13,8 @@ import org.springframework.core.env.Environment;
  *
  * <p>The {@code @param} tags here are the descriptions that IDEs and {@code docs/reference/configuration.md} show.
  *
- * @param serviceName Name of the service in event ids, consumer groups and metrics; spring.application.name by default. Never
- *     change it once events exist, as event ids derive from it.
+ * @param serviceName Name of the service in event ids, consumer groups and metrics; spring.application.name by default. The
+ *     database stores it at the first start, and refuses another.
  * @param schemaRegistryUrl Address of the schema registry with Confluent's API.
  * @param produces Topics that this service owns. Only it writes to them, creates them and registers their schemas.
  * @param partitions Partitions of each topic that this service creates.
@@ -107,8 +107,8 @@ public record SagaProperties(
      * How long a repeated event is recognised by its id. After that, states and business numbers still prevent a second
      * effect.
      *
-     * @param retention How long the ids of handled events are kept, counted from the start of their saga. Longer than a record
-     *     stays in Kafka. Stops of over an hour do not count.
+     * @param retention How long the ids of handled events are kept, counted from the start of their saga. Stops of
+     *     over an hour do not count.
      */
     public record Inbox(@DefaultValue(INBOX_RETENTION) Duration retention) {}
 

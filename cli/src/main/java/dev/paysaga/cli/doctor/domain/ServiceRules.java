@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Rules about what the services store. JSON parameters are responses of the operators' API. */
@@ -24,22 +23,15 @@ public final class ServiceRules {
     /** The default of {@code saga.outbox.retention}. */
     private static final Duration OUTBOX_RETENTION = Duration.ofDays(3);
 
-    /** The default of {@code saga.inbox.retention}. */
-    private static final Duration INBOX_RETENTION = Duration.ofDays(15);
-
     private ServiceRules() {}
 
-    /** @param open whether other systems write to a topic */
-    public static List<Finding> topics(List<TopicRetention> topics, Predicate<String> open) {
+    public static List<Finding> topics(List<TopicRetention> topics) {
         var problems = new ArrayList<Finding>();
         for (TopicRetention topic : topics) {
             topic.problem(OUTBOX_RETENTION)
                     .ifPresent(text -> problems.add(topic.compacted() ? failure(text) : warning(text)));
-            if (open.test(topic.topic())) {
-                topic.outlastsInbox(OUTBOX_RETENTION, INBOX_RETENTION).ifPresent(text -> problems.add(warning(text)));
-            }
         }
-        return Finding.orOk(problems, "No topic has settings that lose or repeat events.");
+        return Finding.orOk(problems, "No topic has settings that lose events.");
     }
 
     /** @param walStatus as in pg_replication_slots */

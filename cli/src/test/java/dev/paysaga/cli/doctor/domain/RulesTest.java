@@ -200,14 +200,12 @@ class RulesTest {
     @CsvSource(textBlock = """
             order.requests, 604800000, false, OK,      No topic
             order.events,          -1, false, OK,      No topic
-            order.requests,        -1, false, WARNING, longer than the inbox
             order.events,   604800000, true,  WARNING, unclean.leader.election.enable=false
             """)
-    void topics_neither_lose_nor_repeat_events(String topic, long millis, boolean unclean, String level, String text) {
-        var settings =
-                new TopicRetention(topic, false, -1, millis, Duration.ofDays(7).toMillis(), unclean);
+    void topics_lose_no_events(String topic, long millis, boolean unclean, String level, String text) {
+        var settings = new TopicRetention(topic, false, -1, millis, unclean);
 
-        expect(ServiceRules.topics(List.of(settings), "order.requests"::equals), level, text);
+        expect(ServiceRules.topics(List.of(settings)), level, text);
     }
 
     private static void expect(Finding found, Level level, String text) {

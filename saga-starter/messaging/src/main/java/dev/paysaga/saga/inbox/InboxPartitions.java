@@ -49,6 +49,9 @@ final class InboxPartitions {
         days.create(UNDATED, LOWEST.toString(), lowerBound(FIRST_DAY).toString());
         boolean restored = wasRestoredRecently();
         Duration kept = RunningTime.record(jdbc).extended(retention);
+        jdbc.update(
+                "update saga_service set inbox_since = greatest(inbox_since, now() - make_interval(secs => ?))",
+                (double) kept.toSeconds());
         days.maintain(kept, partition -> !restored);
         if (restored) {
             return;

@@ -13,11 +13,9 @@ import org.apache.kafka.common.config.TopicConfig;
  *
  * @param bytes for each partition; negative for no limit
  * @param millis negative for no limit
- * @param segmentMillis the longest time for which Kafka appends to one segment
  * @param uncleanElection whether a replica that lacks records can become the leader, after which the others drop them, too
  */
-public record TopicRetention(
-        String topic, boolean compacted, long bytes, long millis, long segmentMillis, boolean uncleanElection) {
+public record TopicRetention(String topic, boolean compacted, long bytes, long millis, boolean uncleanElection) {
 
     private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
 
@@ -28,7 +26,6 @@ public record TopicRetention(
                 value(config, TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_COMPACT),
                 Long.parseLong(value(config, TopicConfig.RETENTION_BYTES_CONFIG, "-1")),
                 Long.parseLong(value(config, TopicConfig.RETENTION_MS_CONFIG, "-1")),
-                Long.parseLong(value(config, TopicConfig.SEGMENT_MS_CONFIG, "0")),
                 Boolean.parseBoolean(value(config, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false"))
                         && replicated.getAsBoolean());
     }
@@ -68,25 +65,6 @@ public record TopicRetention(
         }
         return Optional.of("The topic " + topic + " " + String.join(" and ", corrections.keySet())
                 + ", so Kafka can lose unread events. Run: " + command(String.join(",", corrections.values())));
-    }
-
-    /**
-     * Why an open topic can have records that its consumer's inbox has forgotten, with the command that corrects it. Kafka deletes a
-     * segment when its last record expires, so the first one stays for up to {@code segment.ms} longer. Compaction also keeps records,
-     * but {@link #problem} reports that.
-     */
-    public Optional<String> outlastsInbox(Duration outboxRetention, Duration inboxRetention) {
-        if (millis >= 0 && millis <= inboxRetention.toMillis() - segmentMillis) {
-            return Optional.empty();
-        }
-
-        // The corrected topic must still keep its records longer than an outbox does.
-        long quarter = inboxRetention.minus(outboxRetention).toMillis() / 4;
-        String correction = "retention.ms=" + (outboxRetention.toMillis() + 2 * quarter) + ",segment.ms=" + quarter;
-        return Optional.of("The topic " + topic + " can keep records longer than the inbox does (retention.ms=" + millis
-                + ", segment.ms=" + segmentMillis + "), so a reset of its consumer's offsets can repeat old requests. "
-                + (millis < 0 ? "Run: " : "Raise saga.inbox.retention above their sum, or run: ")
-                + command(correction));
     }
 
     private boolean expiresWithin(Duration age) {

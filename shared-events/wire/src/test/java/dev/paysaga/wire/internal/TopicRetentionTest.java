@@ -52,25 +52,4 @@ final class TopicRetentionTest {
         assertThat(topic.problem(Duration.ofDays(3)).isPresent()).isEqualTo(reported);
         assertThat(topic.keeps(Duration.ofDays(3))).isTrue();
     }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-            Kafka's defaults     |           604800000 |  604800000 | 15 |
-            the correction       |           777600000 |  259200000 | 15 |
-            a longer inbox       |          2592000000 |  604800000 | 38 |
-            no limit             |                  -1 |  604800000 | 15 | retention.ms=777600000,segment.ms=259200000
-            the largest number   | 9223372036854775807 |  604800000 | 15 | retention.ms=777600000,segment.ms=259200000
-            a segment of 14 days |           604800000 | 1209600000 | 15 | retention.ms=777600000,segment.ms=259200000
-            a shorter inbox      |           604800000 |  604800000 |  7 | retention.ms=432000000,segment.ms=86400000
-            """)
-    void a_topic_whose_segments_outlast_the_inbox_gets_a_correction(
-            String name, String millis, String segment, int inboxDays, @Nullable String correction) {
-        var config =
-                new Config(List.of(new ConfigEntry("retention.ms", millis), new ConfigEntry("segment.ms", segment)));
-
-        assertThat(TopicRetention.of("sales", config, () -> true)
-                        .outlastsInbox(Duration.ofDays(3), Duration.ofDays(inboxDays))
-                        .map(text -> text.replaceFirst(".* --topic sales --add-config ", "")))
-                .isEqualTo(Optional.ofNullable(correction));
-    }
 }

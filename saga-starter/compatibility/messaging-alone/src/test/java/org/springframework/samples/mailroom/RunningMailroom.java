@@ -13,18 +13,21 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The mailroom on a new database and a topic with one partition. Its service and its topic have the same name. */
 final class RunningMailroom implements AutoCloseable {
     final String name;
     final Map<String, Object> properties;
+    final JdbcTemplate jdbc;
     private final HttpClient http = HttpClient.newHttpClient();
     private ConfigurableApplicationContext context;
 
     RunningMailroom(String name) {
         this.name = name;
         PostgresDatabase database = PostgresServer.shared().createDatabase(name);
+        jdbc = new JdbcTemplate(database.dataSource());
         properties = TestServers.properties(database, KafkaBroker.shared());
         properties.remove("management.server.port");
         properties.putAll(Map.of(
@@ -37,6 +40,17 @@ final class RunningMailroom implements AutoCloseable {
                 "management.endpoint.parkedevents.access", "unrestricted",
                 "management.endpoint.stalledevents.access", "unrestricted",
                 "management.endpoint.health.show-details", "always"));
+    }
+
+    private RunningMailroom(RunningMailroom other) {
+        name = other.name;
+        properties = other.properties;
+        jdbc = other.jdbc;
+    }
+
+    /** Another replica, which is not started. */
+    RunningMailroom replica() {
+        return new RunningMailroom(this);
     }
 
     RunningMailroom start(Class<?>... beans) {

@@ -133,24 +133,12 @@ public final class ConsumerConfiguration {
         return new RecordingConsumers(gaps, database.jdbc(), saga.consumer());
     }
 
-    @Bean
-    OpenTopicCheck sagaOpenTopicCheck(
-            SagaProperties saga, TopicCreation creation, LaneContainers lanes, TopicStates states) {
-        return new OpenTopicCheck(
-                saga, lanes.topics().stream().filter(creation.open()).toList(), states);
-    }
-
     /** Lanes get no repair before the rest of their database has caught up. */
     @Bean
-    PeriodicTask sagaGapCheck(
-            GapWatch gaps,
-            TopicCreation creation,
-            TopicStates states,
-            ConsumerLifecycle consumers,
-            OpenTopicCheck openTopics) {
+    PeriodicTask sagaGapCheck(GapWatch gaps, TopicCreation creation, TopicStates states, ConsumerLifecycle consumers) {
         return new PeriodicTask("saga-gap-check", Duration.ofSeconds(1), FirstRun.AFTER_INTERVAL, () -> {
             if (consumers.isListening() || consumers.lanes().isEmpty()) {
-                gaps.check(creation.topics(), () -> creation.runIfAnyIsMissing(states), openTopics::run);
+                gaps.check(creation.topics(), () -> creation.runIfAnyIsMissing(states));
             }
         });
     }

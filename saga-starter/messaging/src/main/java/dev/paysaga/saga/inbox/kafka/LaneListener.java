@@ -104,7 +104,8 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     private void process(InboxProcessor inbox, List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
         metadata.ifUnchecked(() -> lane.run(watch::inspectIfRecreated));
         List<Step> steps = progress.steps(poll);
-        lane.run(() -> inbox.process(watch.withoutRepeats(poll), beforeWork, progress.position(steps)));
+        lane.run(() -> inbox.process(
+                progress.withoutForgotten(watch.withoutRepeats(poll)), beforeWork, progress.position(steps)));
         progress.processed(steps);
     }
 

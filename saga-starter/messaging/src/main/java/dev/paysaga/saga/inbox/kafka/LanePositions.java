@@ -4,6 +4,7 @@ import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.saga.inbox.DatabaseBehind;
 import dev.paysaga.saga.jdbc.RoundTrip;
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -58,6 +60,13 @@ record LanePositions(JdbcOperations jdbc, String lane) {
         Step withoutProgress() {
             return new Step(partition, generation, confirmed, confirmed);
         }
+    }
+
+    /** The inbox has the events of all sagas that began after this time. */
+    Instant inboxSince() {
+        return Objects.requireNonNull(jdbc.queryForObject(
+                        "select coalesce(max(inbox_since), 'epoch') from saga_service", Timestamp.class))
+                .toInstant();
     }
 
     /** Stores the ends of a catch-up, so that it is continued after a restart. */

@@ -90,6 +90,11 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
         return placement;
     }
 
+    /** Leaves out the records that the lane has processed before, and that the inbox may no longer recognize. */
+    List<ConsumerRecord<byte[], byte[]>> withoutForgotten(List<ConsumerRecord<byte[], byte[]>> poll) {
+        return new ForgottenRecords(group, placement::generation, positions::inboxSince).removeFrom(poll);
+    }
+
     /** The progress that a poll makes in each of its partitions. */
     List<Step> steps(List<ConsumerRecord<byte[], byte[]>> poll) {
         var steps = new LinkedHashMap<TopicPartition, Step>();

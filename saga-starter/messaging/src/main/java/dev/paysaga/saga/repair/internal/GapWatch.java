@@ -117,9 +117,8 @@ public final class GapWatch implements Gaps {
      * To be called every second, by one thread.
      *
      * @param creation creates those of the service's topics that are missing
-     * @param otherSettings runs with the hourly check of the topics' settings
      */
-    public void check(Set<String> topics, Runnable creation, Runnable otherSettings) {
+    public void check(Set<String> topics, Runnable creation) {
         if (System.nanoTime() - nextCheck < 0 && groups.stream().noneMatch(GroupWatch::hasHeldPartitions)) {
             return;
         }
@@ -142,7 +141,6 @@ public final class GapWatch implements Gaps {
             reported = open.size();
             if (!failed && System.nanoTime() - nextSettingsCheck >= 0) {
                 transaction.executeWithoutResult(status -> reports.checkSettings(saga.serviceName(), topics, open));
-                otherSettings.run();
                 nextSettingsCheck = System.nanoTime() + SETTINGS_INTERVAL.toNanos();
             }
         });

@@ -64,26 +64,6 @@ final class TopicSettingsIT extends PublisherAndConsumer {
         }
     }
 
-    @Test
-    void an_open_topic_that_outlasts_the_inbox_is_reported_and_an_own_topic_is_not(CapturedOutput log)
-            throws Exception {
-        try (var own = KafkaBroker.start()) {
-            broker = own;
-            new TopicDamage(broker).create(BUMPS, Map.of("retention.ms", "-1"));
-            // Shorter than the inbox's 15 days, but a segment stays open for another seven.
-            new TopicDamage(broker).create(UNDOS, Map.of("retention.ms", "864000000"));
-
-            try (var consumer = consumer(Map.of(Replica.OPEN_TOPIC, UNDOS))) {
-                await(
-                        "the warning",
-                        () -> log.getAll()
-                                .contains("--topic undos --add-config retention.ms=777600000,segment.ms=259200000"));
-                assertThat(log.getAll()).doesNotContain("--topic bumps");
-                assertThat(workOrders(consumer)).isEmpty();
-            }
-        }
-    }
-
     private static KafkaRaftServer secondBroker(String controller, String cluster, Path data) throws IOException {
         var settings = new Properties();
         settings.putAll(Map.of(
