@@ -18,6 +18,7 @@ import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.testkit.TestServers;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.OptimisticLockException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -35,13 +37,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -204,6 +210,51 @@ final class HandlerMethodsIT {
 
         await().atMost(PATIENCE).untilAsserted(() -> assertEffects("ab"));
         assertThat(calls).hasValue(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_permanent_failure_that_looks_like_a_conflict_is_parked(boolean throughRepository) {
+        EntityManager entities = application.getBean(Diary.class).entities;
+        Diary.FAULTS.put(page + "a", () -> {
+            var note = new Note();
+            note.id = UUID.randomUUID();
+            try {
+                entities.merge(note);
+            } catch (OptimisticLockException e) {
+                throw throughRepository ? EntityManagerFactoryUtils.convertJpaAccessExceptionIfPossible(e) : e;
+            }
+        });
+
+        process(List.of(word(page, "a"), word(page, "b")));
+
+        assertEffects("");
+        assertThat(head().reason()).contains("OptimisticLock", "Note");
+        assertThat(parked.redrive(head().id()).outcome()).isEqualTo(ParkedEvents.Outcome.STILL_PARKED);
+        Diary.FAULTS.clear();
+        parked.redrive(head().id());
+        assertEffects("ab");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void any_number_of_real_conflicts_ends_well_and_is_no_error(CapturedOutput log) {
+        EntityManager entities = application.getBean(Diary.class).entities;
+        UUID id = observer.queryForObject("insert into note values (gen_random_uuid(), 0, 0) returning id", UUID.class);
+        var rivals = new AtomicInteger();
+        Diary.FAULTS.put(page + "a", () -> {
+            entities.find(Note.class, id).readers++;
+            if (rivals.incrementAndGet() <= 24) {
+                observer.update("update note set readers = readers + 1, version = version + 1 where id = ?", id);
+            }
+        });
+
+        process(List.of(word(page, "a")));
+
+        assertEffects("a");
+        assertThat(observer.queryForObject("select readers from note where id = ?", Integer.class, id))
+                .isEqualTo(25);
+        assertThat(log.getOut()).doesNotContain("ERROR ");
     }
 
     @Test

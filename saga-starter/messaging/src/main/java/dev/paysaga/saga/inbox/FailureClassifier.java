@@ -43,6 +43,11 @@ public final class FailureClassifier {
         return !infrastructure;
     }
 
+    /** Whether a concurrent transaction seems to have won, which is no error. */
+    public static boolean isConflict(Throwable failure) {
+        return FailureKind.byDefault(failure).isConflict();
+    }
+
     private static boolean isAboutContent(Throwable failure) {
         return failure instanceof SQLException e
                 && e.getSQLState() != null

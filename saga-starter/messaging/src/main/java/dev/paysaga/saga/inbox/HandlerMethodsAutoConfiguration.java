@@ -70,7 +70,7 @@ public final class HandlerMethodsAutoConfiguration {
                 HandlerMethod.findAll(beans, environment),
                 catalog,
                 new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow),
-                new HandlerRetries(properties, stalled, slow));
+                new HandlerRetries(properties, stalled, slow, database.jdbc()));
     }
 
     /** Runs when the actual classes of all beans are known. */

@@ -21,7 +21,6 @@ import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -54,6 +53,7 @@ public final class InboxProcessor implements Reprocessor {
 
     private final Participant<?> participant;
     private final RecordReader reader;
+    private final JdbcOperations jdbc;
     private final TransactionOperations transaction;
     private final InboxMetrics metrics;
     private final InboxTable inbox;
@@ -76,6 +76,7 @@ public final class InboxProcessor implements Reprocessor {
             MeterRegistry meters) {
         this.participant = participant;
         this.reader = reader;
+        this.jdbc = jdbc;
         this.transaction = transaction;
         this.metrics = new InboxMetrics(meters);
         this.inbox = new InboxTable(jdbc, consumer);
@@ -89,6 +90,7 @@ public final class InboxProcessor implements Reprocessor {
     private InboxProcessor(InboxProcessor original, TransactionOperations transaction, IntConsumer newEvents) {
         this.participant = original.participant;
         this.reader = original.reader;
+        this.jdbc = original.jdbc;
         this.transaction = transaction;
         this.metrics = original.metrics;
         this.inbox = original.inbox;
@@ -190,17 +192,27 @@ public final class InboxProcessor implements Reprocessor {
         HandlerMethods methods = reader.methodsFor(first);
         if (methods == null) {
             processOrPark(records, new HashMap<>(), position);
-        } else if (!first.hasKey() && parkingLot.waits(first.parkedId())) {
-            // No key blocks it, so each repetition of its poll would repeat its attempts and pauses.
-            commit(records, Map.of(first.id(), "parked before"), position);
         } else {
-            methods.retries().run(first, pollBegan, poisoned -> commit(records, poisoned, position));
+            handle(first, methods, position, pollBegan);
         }
     }
 
-    private void commit(List<InboxRecord> records, Map<UUID, String> poisoned, PollPosition position) {
+    /** Handles or parks one event of an {@link EventHandler}, with all its attempts. Other keys may be handled concurrently. */
+    private void handle(InboxRecord event, HandlerMethods methods, PollPosition position, long pollBegan) {
+        HandlerRetries.Attempt attempt = (used, parkBecause) -> commit(
+                List.of(event), parkBecause == null ? Map.of() : Map.of(event.id(), parkBecause), position, used);
+        if (!event.hasKey() && parkingLot.waits(event.parkedId())) {
+            // No key blocks it, so each repetition of its poll would repeat its attempts and pauses.
+            attempt.accept(transaction, "parked before");
+        } else {
+            methods.retries().run(event, pollBegan, transaction, attempt);
+        }
+    }
+
+    private void commit(
+            List<InboxRecord> records, Map<UUID, String> poisoned, PollPosition position, TransactionOperations used) {
         EventBatch<?> batch = newBatch.apply(poisoned);
-        attempt(batch, () -> transaction.executeWithoutResult(status -> batch.process(records, position)));
+        attempt(batch, () -> used.executeWithoutResult(status -> batch.process(records, position)));
         newEvents.accept(batch.report(metrics));
     }
 
@@ -235,8 +247,13 @@ public final class InboxProcessor implements Reprocessor {
     @Override
     public boolean isTransient(RuntimeException failure) {
         return failure instanceof HandlerInvoker.HandlerFailed failed
-                ? failed.thrown() instanceof ConcurrencyFailureException
+                ? isConflict(failed)
                 : !FailureClassifier.isCausedByEvent(failure);
+    }
+
+    @Override
+    public boolean isConflict(RuntimeException failure) {
+        return FailureClassifier.isConflict(failure);
     }
 
     @Override
@@ -256,7 +273,7 @@ public final class InboxProcessor implements Reprocessor {
         var failures = new HashMap<UUID, Integer>();
         for (int attempt = 1; ; attempt++) {
             try {
-                commit(records, poisoned, position);
+                commit(records, poisoned, position, transaction);
                 return;
             } catch (UnexpectedFailures e) {
                 e.byEvent().forEach((id, failure) -> {
@@ -266,7 +283,7 @@ public final class InboxProcessor implements Reprocessor {
                     }
                 });
             } catch (RuntimeException e) {
-                if (!FailureClassifier.isCausedByEvent(e)) {
+                if (!FailureClassifier.isCausedByEvent(e) && FailureKind.byDefault(e) != FailureKind.CONFLICT) {
                     throw e;
                 }
                 if (attempt % TRIES == 0) {
@@ -302,9 +319,22 @@ public final class InboxProcessor implements Reprocessor {
             // Parking it failed, too.
             throw failure;
         }
+        if (FailureKind.byDefault(failure) == FailureKind.CONFLICT && isRealConflict(records)) {
+            throw failure;
+        }
         log.error("Parking event {}: it cannot be loaded or saved", id, failure);
         poisoned.put(id, FailureClassifier.reason(failure));
         processOrPark(records, poisoned, position);
+    }
+
+    private boolean isRealConflict(List<InboxRecord> records) {
+        try {
+            commit(records, Map.of(), PollPosition.NONE, new ConflictProbe(jdbc, transaction));
+            return true;
+        } catch (RuntimeException e) {
+            FailureKind kind = FailureKind.byDefault(e);
+            return kind == FailureKind.RACE || kind == FailureKind.TEMPORARY;
+        }
     }
 
     /** A parked event was redriven, and its bytes are still no event. */

@@ -29,6 +29,7 @@ public final class StalledEvents {
 
     /**
      * @param unexpected the failures that count towards {@code saga.handlers.attempts}
+     * @param conflicts the optimistic locking failures
      * @param failedNanos the latest failure, by {@link System#nanoTime()}
      * @param kind of the latest failure
      * @param parkBecause null unless the next attempt is to park the event
@@ -36,11 +37,12 @@ public final class StalledEvents {
     record Stall(
             Entry entry,
             int unexpected,
+            int conflicts,
             long failedNanos,
             FailureKind kind,
             @Nullable String parkBecause) {
         Stall toBeParked(String reason) {
-            return new Stall(entry, unexpected, failedNanos, kind, reason);
+            return new Stall(entry, unexpected, conflicts, failedNanos, kind, reason);
         }
     }
 
@@ -83,6 +85,7 @@ public final class StalledEvents {
             return new Stall(
                     entry,
                     (before == null ? 0 : before.unexpected) + (kind == FailureKind.UNEXPECTED ? 1 : 0),
+                    (before == null ? 0 : before.conflicts) + (kind == FailureKind.CONFLICT ? 1 : 0),
                     System.nanoTime(),
                     kind,
                     before == null ? null : before.parkBecause);

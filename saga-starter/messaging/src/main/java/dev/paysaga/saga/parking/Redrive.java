@@ -78,7 +78,7 @@ final class Redrive {
             try {
                 return Objects.requireNonNull(transaction.execute(status -> reprocessHead(head, actor)));
             } catch (RuntimeException e) {
-                if (!processor.isTransient(e)) {
+                if (!processor.isTransient(e) || (attempt == TRIES && processor.isConflict(e))) {
                     return Objects.requireNonNull(transaction.execute(status -> leaveParked(head, e)));
                 }
                 if (attempt == TRIES) {

@@ -21,6 +21,9 @@ public interface Reprocessor {
     /** Whether processing the event again later may succeed without a change of the program or the data. */
     boolean isTransient(RuntimeException failure);
 
+    /** Whether a transient failure concerns only this event: it has lost against another transaction, or seems to. */
+    boolean isConflict(RuntimeException failure);
+
     /** Why an event could not be processed, as the reason that is stored with it. */
     String reason(RuntimeException failure);
 }

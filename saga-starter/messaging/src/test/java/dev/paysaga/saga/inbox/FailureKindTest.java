@@ -1,6 +1,8 @@
 package dev.paysaga.saga.inbox;
 
+import static dev.paysaga.saga.inbox.FailureKind.CONFLICT;
 import static dev.paysaga.saga.inbox.FailureKind.FINAL;
+import static dev.paysaga.saga.inbox.FailureKind.RACE;
 import static dev.paysaga.saga.inbox.FailureKind.TEMPORARY;
 import static dev.paysaga.saga.inbox.FailureKind.UNEXPECTED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,16 +15,22 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.MalformedInputException;
+import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.dao.EmptyResultDataAccessException;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.transaction.IllegalTransactionStateException;
 
 final class FailureKindTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -37,7 +45,21 @@ final class FailureKindTest {
                 arguments(new NullPointerException(), UNEXPECTED),
                 arguments(new EmptyResultDataAccessException(1), UNEXPECTED),
                 arguments(new SQLException("unique", "23505"), UNEXPECTED),
-                arguments(new SQLException("deadlock", "40P01"), TEMPORARY),
+                arguments(new SQLException("deadlock", "40P01"), RACE),
+                arguments(new OptimisticLockingFailureException("stale"), CONFLICT),
+                arguments(new OptimisticLockingFailureException("", new SQLException("concurrent", "40001")), RACE),
+                arguments(new SQLException("connection is closed"), TEMPORARY),
+                arguments(new SQLException("shutdown", "57P01"), TEMPORARY),
+                arguments(new SQLException("read-only", "25006"), TEMPORARY),
+                arguments(new SQLException("no such table", "42P01"), TEMPORARY),
+                arguments(new SQLException("syntax", "42601"), UNEXPECTED),
+                arguments(new SQLException("wrong type", "42804"), UNEXPECTED),
+                arguments(new SQLException("no results", "02000"), UNEXPECTED),
+                arguments(new SQLException("raised by a function", "P0001"), UNEXPECTED),
+                arguments(new IllegalTransactionStateException("never"), UNEXPECTED),
+                arguments(new KafkaException(new RecordTooLargeException()), UNEXPECTED),
+                arguments(new SerializationException("registry", new SocketTimeoutException()), TEMPORARY),
+                arguments(new NoSuchFileException("invoice.pdf"), UNEXPECTED),
                 arguments(new UncheckedIOException(new IOException()), TEMPORARY),
                 arguments(new UncheckedIOException(new JsonParseException("malformed")), UNEXPECTED),
                 arguments(new JsonParseException(null, "of a date", new ArithmeticException()), UNEXPECTED),

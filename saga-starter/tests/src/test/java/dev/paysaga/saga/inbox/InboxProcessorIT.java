@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.OptimisticLockingFailureException;
 
 @Timeout(300)
 final class InboxProcessorIT {
@@ -580,8 +581,7 @@ final class InboxProcessorIT {
         for (RuntimeException fault : List.of(
                 new CannotAcquireLockException("deadlock"),
                 new DataAccessResourceFailureException("away"),
-                new IllegalStateException("wrapped", new java.sql.SQLTransientConnectionException("away")),
-                new org.springframework.dao.OptimisticLockingFailureException("lost"))) {
+                new IllegalStateException("wrapped", new java.sql.SQLTransientConnectionException("away")))) {
             shop.tally.surroundings = bumped -> {
                 if (bumped.by() == 2) {
                     throw fault;
@@ -597,6 +597,38 @@ final class InboxProcessorIT {
         shop.tally.surroundings = bumped -> {};
         shop.processor.process(poll);
         assertThat(shop.count("bumps")).isEqualTo(2);
+    }
+
+    @Test
+    void a_conflict_that_no_other_transaction_has_caused_parks_its_event_alone() {
+        shop.tally.surroundings = bumped -> {
+            if (bumped.by() == 2) {
+                throw new OptimisticLockingFailureException("always");
+            }
+        };
+
+        shop.processor.process(List.of(shop.bump(1, 1, "a"), shop.bump(2, 2, "b"), shop.bump(3, 3, "c")));
+
+        assertThat(shop.count("bumps")).isEqualTo(2);
+        assertThat(shop.parked.redrive(headOf(2)).stopped().reason()).contains("always");
+    }
+
+    @Test
+    void a_real_conflict_parks_nothing_however_often_it_recurs() {
+        shop.jdbc.execute("create table rival as select 0 as version");
+        try (Shop other = shop.replica()) {
+            shop.tally.surroundings = bumped -> {
+                Integer read = shop.jdbc.queryForObject("select version from rival", Integer.class);
+                other.jdbc.update("update rival set version = version + 1");
+                if (shop.jdbc.update("update rival set version = version + 1 where version = ?", read) == 0) {
+                    throw new OptimisticLockingFailureException("lost");
+                }
+            };
+
+            assertThatThrownBy(() -> shop.processor.process(List.of(shop.bump(1, 1, "a"))))
+                    .hasMessage("lost");
+            assertThat(shop.count("parked_events")).isZero();
+        }
     }
 
     @Test

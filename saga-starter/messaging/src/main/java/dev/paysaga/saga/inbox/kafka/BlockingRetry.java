@@ -1,6 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.DatabaseBehind;
+import dev.paysaga.saga.inbox.FailureClassifier;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -125,7 +126,9 @@ final class BlockingRetry implements CommonErrorHandler {
         }
         long pause = failures.pauses.nextBackOff();
         Throwable cause = thrown.getCause() == null ? thrown : thrown.getCause();
-        if (failures.count++ < STACK_TRACES) {
+        if (FailureClassifier.isConflict(cause)) {
+            log.info("Retrying {} after a conflict: {}", what, cause.toString());
+        } else if (failures.count++ < STACK_TRACES) {
             log.error("Could not process {}; this is retried until it succeeds", what, cause);
         } else {
             log.error(
