@@ -27,7 +27,7 @@ import picocli.CommandLine;
 class FinanceCommandsTest {
 
     private static final String PROOF = """
-            {"date": null, "proven": %s,
+            {"date": null, "proven": %1$s, "cleared": %1$s, "unmatchedLines": 0,
              "sources": [{"source": "stripe", "type": "PROVIDER", "currency": "EUR", "status": "DIFFERS", "statedOn": "2025-12-31",
                           "stated": 3671, "ledger": 3672, "unexplained": -1, "pendingLines": 0}],
              "currencies": [{"currency": "EUR", "cash": 148607, "owed": 47000, "suspense": 8410, "converted": 900, "surplus": 92297, "openCount": 1,
@@ -143,7 +143,7 @@ class FinanceCommandsTest {
     void a_strict_proof_fails_on_unmatched_lines_and_on_a_date_that_is_not_final(
             String options, int unmatched, boolean isFinal, int code, String verdict) {
         response = """
-                {"date": "2025-12-31", "proven": true, "unmatchedLines": %d, "dateFinal": %s, "sources": [{"currency": "EUR"}],
+                {"date": "2025-12-31", "proven": true, "cleared": true, "unmatchedLines": %1$d, "undecidedLines": %1$d, "dateFinal": %2$s, "sources": [{"currency": "EUR"}],
                  "currencies": [{"currency": "EUR", "openItems": [{"type": "LINE", "source": "main", "amount": -40000,
                      "date": "2025-12-03", "counterparty": "Jane Doe", "text": "Rent\\u001b[2J\\nPROVEN"}]}]}""".formatted(unmatched, isFinal);
 
