@@ -27,7 +27,7 @@ import picocli.CommandLine;
 class FinanceCommandsTest {
 
     private static final String PROOF = """
-            {"date": null, "proven": %1$s, "cleared": %1$s, "unmatchedLines": 0,
+            {"date": null, "proven": %1$s, "cleared": %1$s, "unmatchedLines": 1,
              "sources": [{"source": "stripe", "type": "PROVIDER", "currency": "EUR", "status": "DIFFERS", "statedOn": "2025-12-31",
                           "stated": 3671, "ledger": 3672, "unexplained": -1, "pendingLines": 0}],
              "currencies": [{"currency": "EUR", "cash": 148607, "owed": 47000, "suspense": 8410, "converted": 900, "surplus": 92297, "openCount": 1,
@@ -126,9 +126,9 @@ class FinanceCommandsTest {
                         "= Surplus 922.97 EUR",
                         "sources create stripe-1b-eur --type provider --currency EUR --start 2025-12-23 --provider-account a-1b",
                         "provider account of merchant acme without a source",
-                        "statements fetch --source stripe-1b-eur",
-                        "! 84.10 EUR is in suspense.")
+                        "statements fetch --source stripe-1b-eur")
                 .contains("! OVERDUE 2025-12-22 9 d 40.00 EUR DEPOSIT t1 DEP-100");
+        assertThat(output.toString(UTF_8).contains("84.10 EUR is in suspense.")).isEqualTo(!proven);
     }
 
     @ParameterizedTest
