@@ -40,6 +40,12 @@
 @endif
 @if(!result.otherAccounts().isEmpty())<div><dt>Skipped statements of other accounts</dt><dd>${String.join(", ", result.otherAccounts())}</dd></div>@endif
 </dl>
+@if(result.skippedRows() != null && !result.skippedRows().isEmpty())
+<details id="skipped" open="${result.skipsAmounts()}"><summary>${Text.count(result.skippedLines(), "skipped row")}</summary>
+<ul>@for(var row : result.skippedRows())<li><strong>${Text.words(row.reason())}</strong>, ${row.position()}: ${row.text()}</li>@endfor</ul>
+@if(result.skippedRows().size() < result.skippedLines())<p>These are the first ${result.skippedRows().size()}. To list all, run <code>./paysaga statements import FILE --source ${result.source()} --dry-run --skipped</code>.</p>@endif
+</details>
+@endif
 @if(result.dryRun() && !result.preview().isEmpty())
 @template.finance.lines(frame = frame, lines = result.preview(), currency = currency, caption = result.preview().size() < result.newLines() ? "The first " + result.preview().size() + " new lines" : "New lines")
 @endif

@@ -11,12 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Makes text from a file safe to print and to store. */
 final class BankText {
 
-    /** Terminals execute control characters, PostgreSQL refuses NUL, and direction overrides can reverse a printed amount. */
-    private static final Pattern UNPRINTABLE =
-            Pattern.compile("[\\p{Cc}\\xA0\\x{2028}-\\x{202F}\\x{2066}-\\x{2069}\\x{FEFF}]+");
-
-    /** Normalizing takes quadratic time on long runs of combining marks. */
     private static final int MAX_NORMALIZED = 1000;
+
+    /** Normalizing takes quadratic time on a run of combining marks. No language has more than 30 (Unicode Annex 15). */
+    private static final Pattern MANY_MARKS = Pattern.compile("[\\p{M}\\x{FF9E}\\x{FF9F}]{31}");
 
     private static final int MAX_QUOTED = 60;
 
@@ -27,8 +25,32 @@ final class BankText {
     }
 
     private static String clean(String text, Normalizer.Form form) {
-        String line = UNPRINTABLE.matcher(text).replaceAll(" ").strip();
-        return line.length() > MAX_NORMALIZED ? line : Normalizer.normalize(line, form);
+        char[] characters = text.toCharArray();
+        int length = 0;
+        int highest = 0;
+        boolean inGap = false;
+        // A regular expression takes many times as long, and every cell passes through here.
+        for (char next : characters) {
+            boolean printable = isPrintable(next);
+            if (printable || !inGap) {
+                characters[length++] = printable ? next : ' ';
+            }
+            inGap = !printable;
+            highest = Math.max(highest, next);
+        }
+        String line = new String(characters, 0, length).strip();
+        return highest < 0x80
+                        || line.length() > MAX_NORMALIZED
+                        || MANY_MARKS.matcher(line).find()
+                ? line
+                : Normalizer.normalize(line, form);
+    }
+
+    /** Terminals execute control characters, PostgreSQL refuses NUL, and direction overrides can reverse a printed amount. */
+    private static boolean isPrintable(char character) {
+        return character < 0x2028
+                ? character >= ' ' && (character < 0x7F || character > 0xA0)
+                : character > 0x202F && (character < 0x2066 || character > 0x2069) && character != 0xFEFF;
     }
 
     static @Nullable String orNull(@Nullable String text) {
@@ -51,6 +73,13 @@ final class BankText {
     }
 
     static String quote(String text) {
-        return '"' + (text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text) + '"';
+        return '"' + shorten(text, MAX_QUOTED) + '"';
+    }
+
+    static String shorten(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        return text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length) + "...";
     }
 }

@@ -11,12 +11,19 @@ import javax.xml.stream.XMLStreamException;
 /** Reads camt.053 and camt.052 by local names. Generated ISO 20022 models would load the whole file and accept known versions only. */
 final class CamtReader {
 
+    private static final String NOTIFICATION = "BkToCstmrDbtCdtNtfctn";
     private static final Set<String> ENTRY_FIELDS =
             Set.of("Amt", "CdtDbtInd", "RvslInd", "Sts", "BookgDt", "ValDt", "BkTxCd", "AddtlNtryInf");
 
     private final XmlCursor xml;
     private final Quota quota;
     private final List<Statement> statements = new ArrayList<>();
+
+    /** Whether the current entry has a transaction already. The first counts as the entry itself. */
+    private boolean inBatch;
+
+    /** The text of the current entry's transactions. */
+    private long batchCharacters;
 
     private CamtReader(XmlCursor xml, Quota quota) {
         this.xml = xml;
@@ -45,12 +52,44 @@ final class CamtReader {
         }
     }
 
+    /** Counts statements, entries and batch transactions without reading them. Invalid XML is left to {@link #read}. */
+    static void count(TextFile file, Quota quota) throws IOException {
+        try (BufferedReader text = file.open()) {
+            new CamtReader(new XmlCursor(text), quota).countChildren();
+        } catch (XMLStreamException invalid) {
+            // Reading reports it.
+        }
+    }
+
+    private void countChildren() throws XMLStreamException {
+        while (xml.nextChild()) {
+            switch (xml.name()) {
+                case "Stmt", "Rpt", "Ntry" -> {
+                    quota.count(0, "line " + xml.line());
+                    inBatch = false;
+                }
+                case "TxDtls" -> {
+                    if (inBatch) {
+                        quota.count(0, "line " + xml.line());
+                    }
+                    inBatch = true;
+                }
+                case NOTIFICATION -> {
+                    xml.skip();
+                    continue;
+                }
+                default -> {}
+            }
+            countChildren();
+        }
+    }
+
     private void readEnvelope() throws XMLStreamException {
         while (xml.nextChild()) {
             switch (xml.name()) {
                 case "BkToCstmrStmt" -> readMessage("Stmt", Statement.Format.CAMT_053);
                 case "BkToCstmrAcctRpt" -> readMessage("Rpt", Statement.Format.CAMT_052);
-                case "BkToCstmrDbtCdtNtfctn" ->
+                case NOTIFICATION ->
                     throw new StatementException(
                             Reason.UNKNOWN_FORMAT,
                             "line " + xml.line(),
@@ -92,6 +131,7 @@ final class CamtReader {
     private void readEntry(CamtStatement statement) throws XMLStreamException {
         var entry = new XmlElement("Ntry", xml.line(), "", "", new ArrayList<>());
         var transactions = new ArrayList<CamtTransaction>();
+        batchCharacters = 0;
         while (xml.nextChild()) {
             if (ENTRY_FIELDS.contains(xml.name())) {
                 XmlElement field = xml.element();
@@ -119,6 +159,8 @@ final class CamtReader {
                 quota.count(0, "line " + xml.line());
             }
             transactions.add(CamtTransaction.of(xml.element(), entry, account));
+            batchCharacters += Quota.length(transactions.getLast().details());
+            quota.requireRoom(batchCharacters, "line " + xml.line());
         }
     }
 }

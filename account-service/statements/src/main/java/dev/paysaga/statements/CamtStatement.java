@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the account, balances and entries of one {@code Stmt} or {@code Rpt}. */
@@ -30,7 +31,7 @@ final class CamtStatement {
     /** The currency of an ignored balance or entry, for a statement that has nothing else. */
     private String fallbackCurrency = "";
 
-    private int skipped;
+    private final List<SkippedRow> skipped = new ArrayList<>();
 
     CamtStatement(Quota quota) {
         this.quota = quota;
@@ -77,7 +78,18 @@ final class CamtStatement {
     void addEntry(XmlElement entry, List<CamtTransaction> transactions) {
         if (!entry.texts("Sts", "Sts/Cd").equalsIgnoreCase("BOOK")) {
             fallbackCurrency = entry.one("Amt").currency();
-            skipped++;
+            quota.count(0, entry.position());
+            Details details = CamtTransaction.entryDetails(transactions, entry.texts("AddtlNtryInf"));
+            skipped.add(SkippedRow.of(
+                    "line " + entry.line(),
+                    SkippedRow.Reason.NOT_BOOKED,
+                    Stream.of(
+                                    entry.texts("Sts", "Sts/Cd", "Sts/Prtry"),
+                                    entry.texts("CdtDbtInd"),
+                                    entry.texts("Amt") + " " + fallbackCurrency,
+                                    details.counterparty(),
+                                    details.text())
+                            .filter(Objects::nonNull)));
             return;
         }
         long amount = amount(entry);
@@ -92,6 +104,7 @@ final class CamtStatement {
     }
 
     Statement finish(Statement.Format format, String position) {
+        quota.countText(position, account);
         if (currency == null) {
             currency = new Value(fallbackCurrency, position + ", Acct/Ccy").currency(null);
         }

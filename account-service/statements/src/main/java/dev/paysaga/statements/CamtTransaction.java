@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 record CamtTransaction(@Nullable Long amount, Details details) {
 
     static CamtTransaction of(XmlElement transaction, XmlElement entry, String ownAccount) {
-        boolean debit = BankText.firstPresent(transaction.texts("CdtDbtInd"), entry.texts("CdtDbtInd"))
+        boolean debit = BankText.firstPresent(
+                        transaction.texts("CdtDbtInd"), entry.one("CdtDbtInd").text())
                 .equals("DBIT");
         String party = debit ? "RltdPties/Cdtr" : "RltdPties/Dbtr";
         // A returned payment keeps the roles of the original.

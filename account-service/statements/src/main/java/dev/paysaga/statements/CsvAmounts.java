@@ -15,7 +15,16 @@ final class CsvAmounts {
     private static final Pattern WITH_POINT = number('.', ',');
     private static final Pattern WITH_COMMA = number(',', '.');
 
+    private static final Pattern DASH = Pattern.compile("\\p{Sc}? *[-−–—]{1,3} *\\p{Sc}?");
+
     private CsvAmounts() {}
+
+    /** Banks write a dash for no value, and spreadsheets add the currency to it. */
+    static boolean isEmpty(String cell) {
+        return cell.isEmpty()
+                || (cell.length() <= Value.MAX_NUMBER_LENGTH
+                        && DASH.matcher(cell).matches());
+    }
 
     /** Groups before the last may have two digits, as in India. */
     private static Pattern number(char decimal, char group) {
@@ -64,7 +73,8 @@ final class CsvAmounts {
     }
 
     static void refuseAmbiguous(Value cell) {
-        if (AMBIGUOUS.matcher(cell.text()).matches()) {
+        if (cell.text().length() <= Value.MAX_NUMBER_LENGTH
+                && AMBIGUOUS.matcher(cell.text()).matches()) {
             throw cell.malformed("is ambiguous; use a mapping with this file's delimiter and decimal separator");
         }
     }

@@ -55,8 +55,10 @@ public final class CsvMapping {
 
     private static final Column[] SIGNED = {Column.AMOUNT, Column.FEE, Column.CREDIT, Column.DEBIT, Column.BALANCE};
     private static final Column[] SIDES = {Column.CREDIT, Column.DEBIT};
-    private static final List<String> CREDIT_WORDS = List.of("c", "cr", "crdt", "credit", "h", "haben", "bij", "+");
-    private static final List<String> DEBIT_WORDS = List.of("d", "dr", "dbit", "debit", "s", "soll", "af", "-");
+    private static final List<String> CREDIT_WORDS =
+            List.of("c cr crdt cred credit crédit credito crédito deposit h haben gutschrift bij +".split(" "));
+    private static final List<String> DEBIT_WORDS =
+            List.of("d dr db dbit deb debit débit debito débito withdrawal s soll belastung af -".split(" "));
     private static final int MAX_SKIP = 100;
     private static final List<String> MEMBERS = List.of(
             "charset",
@@ -99,7 +101,7 @@ public final class CsvMapping {
     /** 1 or -1, for the columns whose sign the mapping states. */
     final Map<Column, Integer> signs = new EnumMap<>(Column.class);
 
-    /** CREDIT or DEBIT, by the value of the direction column. */
+    /** CREDIT or DEBIT, by the value of the direction column or the word beside an amount. */
     final Map<String, Column> directions = new HashMap<>();
 
     /**
@@ -193,7 +195,6 @@ public final class CsvMapping {
                     constant(SIDES, member.getValue().asText(), "directions"));
         }
         boolean signed = has(Column.AMOUNT) || has(Column.GROSS);
-        require(directions.isEmpty() || has(Column.DIRECTION), "directions", "needs columns.direction");
         require(signed || !has(Column.DIRECTION), "columns.direction", "needs amount or gross");
         require(
                 !signs.containsKey(Column.AMOUNT) || (signed && !has(Column.DIRECTION)),

@@ -35,11 +35,16 @@ final class CsvRows implements Closeable {
     }
 
     private static final int MAX_COLUMNS = 1000;
-    private static final int MAX_ROW_CHARACTERS = 65_536;
+    static final int MAX_ROW_CHARACTERS = 65_536;
+
+    /** All rows of a spreadsheet. */
+    private static final int MAX_EMPTY_ROWS = 1_048_576;
+
     private static final Pattern LINE = Pattern.compile("line (\\d+)");
 
     private final CsvReader<CsvRecord> reader;
     private final Iterator<CsvRecord> records;
+    private int emptyRows;
 
     CsvRows(TextFile file, char delimiter) throws IOException {
         reader = CsvReader.builder()
@@ -69,6 +74,10 @@ final class CsvRows implements Closeable {
                         next.getFields().stream().map(CsvRows::content).toList());
                 if (row.filledWidth() > 0) {
                     return row;
+                }
+                if (++emptyRows > MAX_EMPTY_ROWS) {
+                    throw StatementException.malformed(
+                            row.position(), "there are more than " + MAX_EMPTY_ROWS + " empty rows");
                 }
             }
             return null;

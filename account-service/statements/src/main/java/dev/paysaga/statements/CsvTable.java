@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The table inside a CSV file: its delimiter, its header below any title rows, and its data rows. */
@@ -99,7 +100,7 @@ final class CsvTable {
 
     /** Refuses a file that does not have each column exactly once. */
     void require(List<String> names) {
-        names.forEach(this::indexOf);
+        names.forEach(name -> indexes.put(name, indexOf(name)));
     }
 
     private int indexOf(String name) {
@@ -127,8 +128,33 @@ final class CsvTable {
         return new Value(row.cells().get(index), position);
     }
 
-    /** Passes each data row to the action, and returns the footer rows. */
-    List<Row> forEachRow(int footerRows, Consumer<Row> action) throws IOException {
+    /** @return null without a name, or if the row ends before that column */
+    @Nullable
+    String peek(Row row, @Nullable String name) {
+        int index = name == null ? Integer.MAX_VALUE : indexes.computeIfAbsent(name, this::indexOf);
+        return index < row.cells().size() ? row.cells().get(index) : null;
+    }
+
+    /** The row with an empty cell for each required column that it lacks. */
+    Row padded(Row row) {
+        var cells = new ArrayList<>(row.cells());
+        cells.addAll(Collections.nCopies(Math.max(0, Collections.max(indexes.values()) + 1 - cells.size()), ""));
+        return new Row(row.number(), cells);
+    }
+
+    /** The rows before the header, or those that are skipped in a file without one. */
+    List<Row> titleRows() throws IOException {
+        return firstRows(file, delimiter).stream()
+                .limit(header == null ? rowsBeforeData : rowsBeforeData - 1)
+                .toList();
+    }
+
+    /**
+     * Passes each data row to the action, and returns the footer rows.
+     *
+     * @param anyWidth the rows that need not have as many cells as the others
+     */
+    List<Row> forEachRow(int footerRows, Predicate<Row> anyWidth, Consumer<Row> action) throws IOException {
         var pending = new ArrayDeque<Row>();
         Row first = null;
         int count = 0;
@@ -139,8 +165,10 @@ final class CsvTable {
                 }
                 if (pending.size() > footerRows) {
                     Row data = pending.remove();
-                    first = first == null ? data : first;
-                    checkWidth(data, first);
+                    if (!anyWidth.test(data)) {
+                        first = first == null ? data : first;
+                        checkWidth(data, first);
+                    }
                     action.accept(data);
                 }
             }

@@ -2,7 +2,6 @@ package dev.paysaga.statements;
 
 import dev.paysaga.statements.StatementException.Reason;
 import java.io.IOException;
-import java.io.Reader;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Currency;
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Splits MT940 into statements and entries. SWIFT libraries expect one enveloped message, which few bank exports are. */
 final class Mt940Reader {
 
-    private static final int MAX_ENTRY_CHARACTERS = 65_536;
     private static final Pattern TAG = Pattern.compile(" *+:(\\d\\d[A-Z]?):(.*)", Pattern.DOTALL);
+    private static final Pattern COUNTED = Pattern.compile(" *+:(?:61|62[FM]):");
 
     /** Old German exports omit the closing balance's currency. The message trailer can follow on the same line. */
     private static final Pattern BALANCE =
@@ -23,34 +22,43 @@ final class Mt940Reader {
 
     private record Balance(long amount, Currency currency, LocalDate date, boolean intermediate, boolean possiblyCut) {}
 
-    private final Reader text;
+    private final Mt940Lines text;
     private final Quota quota;
     private final List<Statement> statements = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
     private final List<String> entry = new ArrayList<>();
-    private int entryLine;
+    private String entryPosition = "";
     private int entryCharacters;
-    private int lineNumber;
-    private int lastCharacter;
     private boolean started;
     private @Nullable String account;
     private @Nullable Balance opening;
 
-    private Mt940Reader(Reader text, Quota quota) {
+    private Mt940Reader(Mt940Lines text, Quota quota) {
         this.text = text;
         this.quota = quota;
     }
 
     static List<Statement> read(TextFile file, Quota quota) throws IOException {
-        try (Reader text = file.open()) {
+        try (var text = new Mt940Lines(file)) {
             return new Mt940Reader(text, quota).readAll();
+        }
+    }
+
+    /** Counts statements and entries without reading them. */
+    static void count(TextFile file, Quota quota) throws IOException {
+        try (var text = new Mt940Lines(file)) {
+            while (!text.ended()) {
+                if (COUNTED.matcher(text.next()).lookingAt()) {
+                    quota.count(0, text.position());
+                }
+            }
         }
     }
 
     private List<Statement> readAll() throws IOException {
         String line = "";
-        while (lastCharacter != -1) {
-            line = nextLine();
+        while (!text.ended()) {
+            line = text.next();
             if (opening != null) {
                 readBody(line, opening);
             } else {
@@ -99,7 +107,7 @@ final class Mt940Reader {
             case "60F", "60M" -> throw malformed("the previous statement has no closing balance (:62F:)");
             case "61" -> {
                 finishEntry(opened.currency);
-                entryLine = lineNumber;
+                entryPosition = position();
                 entryCharacters = line.length();
                 entry.add(tag.group(2));
             }
@@ -113,7 +121,7 @@ final class Mt940Reader {
             default -> {
                 if (!entry.isEmpty() && !line.isBlank()) {
                     entryCharacters += line.length();
-                    checkLength(entryCharacters);
+                    text.checkLength(entryCharacters);
                     entry.add(line);
                 }
             }
@@ -122,7 +130,7 @@ final class Mt940Reader {
 
     private void finishEntry(Currency currency) {
         if (!entry.isEmpty()) {
-            Line line = Mt940Entry.parse(entry, currency, "line " + entryLine);
+            Line line = Mt940Entry.parse(entry, currency, entryPosition);
             quota.count(line, position());
             lines.add(line);
             entry.clear();
@@ -131,6 +139,7 @@ final class Mt940Reader {
 
     private void finishStatement(Balance opened, Balance closing) {
         quota.count(0, position());
+        quota.countText(position(), account);
         var statement = new Statement(
                 Statement.Format.MT940,
                 account,
@@ -138,7 +147,7 @@ final class Mt940Reader {
                 opened.amount,
                 closing.amount,
                 closing.date,
-                0,
+                List.of(),
                 lines,
                 new Statement.Page(opened.intermediate, closing.intermediate));
         if (closing.possiblyCut && Boolean.FALSE.equals(statement.balanced())) {
@@ -164,7 +173,7 @@ final class Mt940Reader {
         int decimals = currency.getDefaultFractionDigits();
         long amount = Mt940Entry.amount(value, parts.group(4), currency);
         boolean possiblyCut =
-                parts.group(5) == null || (lastCharacter == -1 && parts.group(5).length() <= decimals);
+                parts.group(5) == null || (text.ended() && parts.group(5).length() <= decimals);
         return new Balance(
                 parts.group(1).equals("D") ? -amount : amount,
                 currency,
@@ -173,34 +182,8 @@ final class Mt940Reader {
                 possiblyCut);
     }
 
-    /** Unlike {@code readLine}, this limits the length and drops control characters. */
-    private String nextLine() throws IOException {
-        lineNumber++;
-        var line = new StringBuilder();
-        int next = text.read();
-        if (lastCharacter == '\r' && next == '\n') {
-            next = text.read();
-        }
-        for (; next != -1 && next != '\n' && next != '\r'; next = text.read()) {
-            if (next == '\t') {
-                line.append(' ');
-            } else if (!Character.isISOControl(next) && next != 0xFEFF) {
-                line.append((char) next);
-            }
-            checkLength(line.length());
-        }
-        lastCharacter = next;
-        return line.toString();
-    }
-
-    private void checkLength(int characters) {
-        if (characters > MAX_ENTRY_CHARACTERS) {
-            throw malformed("a field is longer than " + MAX_ENTRY_CHARACTERS + " characters");
-        }
-    }
-
     private String position() {
-        return "line " + lineNumber;
+        return text.position();
     }
 
     private StatementException malformed(String cause) {

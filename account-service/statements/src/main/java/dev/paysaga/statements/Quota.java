@@ -18,27 +18,40 @@ final class Quota {
     /** Counts a line with its text. */
     void count(Line line, String position) {
         count(line.amount(), position);
-        countText(line.id(), line.category());
-        countText(line.details());
-        line.parts().forEach(part -> countText(part.details()));
-        if (characters > MAX_CHARACTERS) {
+        characters += length(line.details());
+        line.parts().forEach(part -> characters += length(part.details()));
+        countText(position, line.id(), line.category());
+    }
+
+    void countText(String position, @Nullable String... texts) {
+        characters += length(texts);
+        requireRoom(0, position);
+    }
+
+    /** @param held characters that are in memory, but not counted yet */
+    void requireRoom(long held, String position) {
+        if (characters + held > MAX_CHARACTERS) {
             throw StatementException.malformed(
                     position, "the entries have more than " + MAX_CHARACTERS + " characters; export a shorter period");
         }
     }
 
-    private void countText(Details details) {
-        countText(details.reference(), details.text(), details.counterparty(), details.counterpartyAccount());
+    static long length(Details details) {
+        return length(details.reference(), details.text(), details.counterparty(), details.counterpartyAccount());
     }
 
-    private void countText(@Nullable String... texts) {
-        characters += Stream.of(texts)
+    private static long length(@Nullable String... texts) {
+        return Stream.of(texts)
                 .filter(Objects::nonNull)
                 .mapToInt(String::length)
                 .sum();
     }
 
-    /** Counts a statement, a line or a part. */
+    boolean hasTooManyItems() {
+        return items > MAX_ITEMS;
+    }
+
+    /** Counts a statement, a line, a part or a row that is no line. */
     void count(long amount, String position) {
         if (++items > MAX_ITEMS) {
             throw StatementException.malformed(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param account as the file writes it; null for CSV
  * @param closingDate the date of the closing balance
- * @param skipped the number of entries that are not booked, or that the mapping filters out
+ * @param skipped the rows and entries that became no line, in file order
  */
 public record Statement(
         Format format,
@@ -19,7 +19,7 @@ public record Statement(
         @Nullable Long opening,
         @Nullable Long closing,
         @Nullable LocalDate closingDate,
-        int skipped,
+        List<SkippedRow> skipped,
         List<Line> lines,
         Page page) {
 
@@ -43,10 +43,11 @@ public record Statement(
     }
 
     public Statement {
+        skipped = List.copyOf(skipped);
         lines = List.copyOf(lines);
     }
 
-    /** A statement of one page. */
+    /** A statement of one page, without skipped rows. */
     public Statement(
             Format format,
             @Nullable String account,
@@ -54,9 +55,8 @@ public record Statement(
             @Nullable Long opening,
             @Nullable Long closing,
             @Nullable LocalDate closingDate,
-            int skipped,
             List<Line> lines) {
-        this(format, account, currency, opening, closing, closingDate, skipped, lines, Page.ONLY);
+        this(format, account, currency, opening, closing, closingDate, List.of(), lines, Page.ONLY);
     }
 
     /** Whether this is the page after another one. */

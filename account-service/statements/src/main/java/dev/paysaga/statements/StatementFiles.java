@@ -15,8 +15,10 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -26,7 +28,10 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the files and ZIPs of one import, which share the limits of a single file. Nothing is unpacked to disk: names are only text. */
+/**
+ * Reads the files and ZIPs of one import, which share the limits of a single file. Sizes and counts are checked as files are added, so
+ * no entry is read before all have passed. Nothing is unpacked to disk: names are only text.
+ */
 public final class StatementFiles {
 
     public static final int MAX_FILES = 2000;
@@ -39,18 +44,30 @@ public final class StatementFiles {
     /** @param name empty if the file has none */
     public record File(String name, List<Statement> statements) {}
 
+    /**
+     * @param skipped copies and files of other formats, each with the reason
+     * @param sha256 of the only added file; of several, that of their sorted hashes
+     */
+    public record Result(List<File> files, List<String> skipped, String sha256) {}
+
     private record Content(String sha256, long crc) {}
+
+    private interface Step {
+        /** @param entry null for a file that is not inside a ZIP */
+        void take(TextFile.Bytes bytes, @Nullable ZipEntry entry) throws IOException;
+    }
 
     private final @Nullable CsvMapping mapping;
     private final @Nullable Charset charset;
     private final ZoneId zone;
-    private final Runnable progress;
-    private final Quota quota = new Quota();
-    private final List<File> files = new ArrayList<>();
-    private final List<String> skipped = new ArrayList<>();
-    private final Map<String, String> namesByHash = new HashMap<>();
+    private final List<Map.Entry<String, Path>> added = new ArrayList<>();
     private final SortedSet<String> addedHashes = new TreeSet<>();
-    private @Nullable StatementException firstUnknown;
+    private final Map<String, String> namesByHash = new HashMap<>();
+
+    /** For each content in turn, the name of an earlier one that it copies. */
+    private final List<Optional<String>> originals = new ArrayList<>();
+
+    private final Quota entries = new Quota();
     private String current = "";
     private long size;
     private int count;
@@ -59,33 +76,92 @@ public final class StatementFiles {
      * @param mapping used for CSV files
      * @param charset overrides the mapping's
      * @param zone in which Stripe's times in UTC are dated
-     * @param progress called before each block
      */
-    public StatementFiles(@Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone, Runnable progress) {
+    public StatementFiles(@Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone) {
         this.mapping = mapping;
         this.charset = charset;
         this.zone = zone;
-        this.progress = progress;
     }
 
     /**
      * @param name for messages; empty for none
-     * @param file a regular file, because it is read more than once
-     * @throws StatementException if it or one of its entries is refused
+     * @param file a regular file, which must stay until it is {@link #read}
+     * @throws StatementException if it exceeds a limit, or is a damaged ZIP
      */
     public void add(String name, Path file) throws IOException {
-        TextFile.Bytes bytes = paced(() -> Files.newInputStream(file));
+        added.add(Map.entry(name, file));
+        if (visit(name, file, this::check)) {
+            addedHashes.add(scan(() -> Files.newInputStream(file), false).sha256);
+        }
+    }
+
+    private void check(TextFile.Bytes bytes, @Nullable ZipEntry entry) throws IOException {
+        Content content = scan(bytes, true);
+        if (entry == null) {
+            addedHashes.add(content.sha256);
+        } else if (entry.getCrc() != content.crc) {
+            throw new ZipException("wrong checksum");
+        } else if (isZip(bytes) && !current.matches("(?i).*\\.(xlsx|docx|od[st])")) {
+            throw StatementException.malformed("ZIP", "a ZIP inside a ZIP is not read; unpack the outer one");
+        }
+        originals.add(Optional.ofNullable(namesByHash.putIfAbsent(content.sha256, current)));
+        if (originals.getLast().isEmpty()) {
+            StatementReader.count(bytes, mapping, charset, entries);
+        }
+    }
+
+    /**
+     * @param progress called before each block
+     * @throws StatementException if a file is refused, or all are skipped
+     */
+    public Result read(Runnable progress) throws IOException {
+        var quota = new Quota();
+        var files = new ArrayList<File>();
+        var skipped = new ArrayList<String>();
+        var unknown = new ArrayList<StatementException>();
+        Iterator<Optional<String>> copied = originals.iterator();
+        count = 0;
+        for (Map.Entry<String, Path> file : added) {
+            visit(file.getKey(), file.getValue(), (bytes, entry) -> {
+                if (copied.next().orElse(null) instanceof String original) {
+                    skipped.add(current + ": a copy of " + original);
+                    return;
+                }
+                try {
+                    files.add(new File(
+                            current, StatementReader.read(paced(bytes, progress), mapping, charset, zone, quota)));
+                } catch (StatementException e) {
+                    if (e.reason() != Reason.UNKNOWN_FORMAT) {
+                        throw e;
+                    }
+                    skipped.add(current + ": " + e.explanation());
+                    unknown.add(e.in(current));
+                }
+            });
+        }
+        if (files.isEmpty()) {
+            throw unknown.isEmpty()
+                    ? new StatementException(Reason.UNKNOWN_FORMAT, "file 1", "there are no files")
+                    : unknown.getFirst();
+        }
+        byte[] hashes = String.join("", addedHashes).getBytes(StandardCharsets.US_ASCII);
+        return new Result(
+                files,
+                skipped,
+                addedHashes.size() == 1 ? addedHashes.first() : HexFormat.of().formatHex(digest().digest(hashes)));
+    }
+
+    /** @return whether the file is an archive, whose entries were taken instead */
+    private boolean visit(String name, Path file, Step step) throws IOException {
+        TextFile.Bytes bytes = () -> Files.newInputStream(file);
         current = printable(name);
         try {
             countFile();
-            if (isZip(bytes)) {
-                addedHashes.add(scan(bytes, false).sha256);
-                readZip(name, file);
-            } else {
-                Content content = scan(bytes, true);
-                addedHashes.add(content.sha256);
-                read(bytes, content);
+            boolean archive = isZip(bytes) && visitEntries(name, file, step);
+            if (!archive) {
+                step.take(bytes, null);
             }
+            return archive;
         } catch (ZipException | EOFException e) {
             throw ZipArchives.refusal(e).in(current);
         } catch (StatementException e) {
@@ -93,74 +169,24 @@ public final class StatementFiles {
         }
     }
 
-    private void readZip(String name, Path file) throws IOException {
+    /** @return false for a workbook or another document */
+    private boolean visitEntries(String name, Path file, Step step) throws IOException {
         try (ZipFile zip = ZipArchives.open(file)) {
             if (zip.getEntry("[Content_Types].xml") != null || zip.getEntry("mimetype") != null) {
-                skip(StatementReader.unknownFormat());
-                return;
+                return false;
             }
-            for (var entries = zip.entries(); entries.hasMoreElements(); ) {
-                ZipEntry entry = entries.nextElement();
+            for (var all = zip.entries(); all.hasMoreElements(); ) {
+                ZipEntry entry = all.nextElement();
                 current = printable((name.isEmpty() ? "" : name + "/") + ZipArchives.name(entry));
                 countFile();
-                if (IGNORED.matcher(entry.getName()).matches()) {
-                    continue;
+                if (!IGNORED.matcher(entry.getName()).matches()) {
+                    step.take(() -> zip.getInputStream(entry), entry);
                 }
-                TextFile.Bytes bytes = paced(() -> zip.getInputStream(entry));
-                Content content = scan(bytes, true);
-                if (entry.getCrc() != content.crc) {
-                    throw new ZipException("wrong checksum");
-                }
-                if (isZip(bytes) && !current.matches("(?i).*\\.(xlsx|docx|od[st])")) {
-                    throw StatementException.malformed("ZIP", "a ZIP inside a ZIP is not read; unpack the outer one");
-                }
-                read(bytes, content);
             }
+            return true;
         } catch (IllegalArgumentException undecodableComment) {
             throw ZipArchives.refusal(undecodableComment);
         }
-    }
-
-    /** @throws StatementException if all files were skipped */
-    public List<File> files() {
-        if (files.isEmpty()) {
-            throw firstUnknown != null
-                    ? firstUnknown
-                    : new StatementException(Reason.UNKNOWN_FORMAT, "file 1", "there are no files");
-        }
-        return List.copyOf(files);
-    }
-
-    /** Copies and files of other formats, each with the reason. */
-    public List<String> skipped() {
-        return List.copyOf(skipped);
-    }
-
-    /** Of the only added file; of several, that of their sorted hashes. */
-    public String sha256() {
-        byte[] hashes = String.join("", addedHashes).getBytes(StandardCharsets.US_ASCII);
-        return addedHashes.size() == 1 ? addedHashes.first() : HexFormat.of().formatHex(digest().digest(hashes));
-    }
-
-    private void read(TextFile.Bytes bytes, Content content) throws IOException {
-        String same = namesByHash.putIfAbsent(content.sha256, current);
-        if (same != null) {
-            skipped.add(current + ": a copy of " + same);
-            return;
-        }
-        try {
-            files.add(new File(current, StatementReader.read(bytes, mapping, charset, zone, quota)));
-        } catch (StatementException e) {
-            if (e.reason() != Reason.UNKNOWN_FORMAT) {
-                throw e;
-            }
-            skip(e);
-        }
-    }
-
-    private void skip(StatementException unknown) {
-        skipped.add(current + ": " + unknown.explanation());
-        firstUnknown = firstUnknown == null ? unknown.in(current) : firstUnknown;
     }
 
     /** A ZIP's directory can state any size, so the limit applies to what is read. */
@@ -190,7 +216,7 @@ public final class StatementFiles {
                 "file " + (MAX_FILES + 1), "there are more than " + MAX_FILES + " files; import a shorter period");
     }
 
-    private TextFile.Bytes paced(TextFile.Bytes bytes) {
+    private static TextFile.Bytes paced(TextFile.Bytes bytes, Runnable progress) {
         return () -> new FilterInputStream(bytes.open()) {
             @Override
             public int read(byte[] block, int offset, int length) throws IOException {

@@ -29,6 +29,12 @@ public final class StatementReader {
     /** After a quotation mark, a tag could be a payer's text inside a CSV cell. */
     private static final Pattern MT940 = Pattern.compile("[^\"]*?(?:^|[\\p{Cc}&&[^\\t]]|\\{4:) *+:(?:20|25|60F):");
 
+    private enum Syntax {
+        XML,
+        MT940,
+        CSV
+    }
+
     private StatementReader() {}
 
     /**
@@ -49,7 +55,9 @@ public final class StatementReader {
             byte[] content, @Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone) {
         checkSize(content.length);
         try {
-            return read(() -> new ByteArrayInputStream(content), mapping, charset, zone, new Quota());
+            TextFile.Bytes bytes = () -> new ByteArrayInputStream(content);
+            count(bytes, mapping, charset, new Quota());
+            return read(bytes, mapping, charset, zone, new Quota());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -62,13 +70,48 @@ public final class StatementReader {
         }
     }
 
+    /** Refuses too many entries, at a fraction of the cost of reading them. Other faults are left to reading. */
+    static void count(TextFile.Bytes bytes, @Nullable CsvMapping mapping, @Nullable Charset charset, Quota quota)
+            throws IOException {
+        try {
+            TextFile file = open(bytes, mapping, charset);
+            switch (syntax(file)) {
+                case XML -> CamtReader.count(file, quota);
+                case MT940 -> Mt940Reader.count(file, quota);
+                case CSV -> {
+                    CsvTable table = mapping == null ? StripeCsvReader.find(file) : MappedCsvReader.find(file, mapping);
+                    if (table != null) {
+                        table.forEachRow(
+                                mapping == null ? 0 : mapping.skipLast,
+                                row -> true,
+                                row -> quota.count(0, row.position()));
+                    }
+                }
+            }
+        } catch (StatementException e) {
+            if (quota.hasTooManyItems()) {
+                throw e;
+            }
+        }
+    }
+
+    private static TextFile open(TextFile.Bytes bytes, @Nullable CsvMapping mapping, @Nullable Charset charset)
+            throws IOException {
+        return new TextFile(bytes, charset == null && mapping != null ? mapping.charset : charset);
+    }
+
     static List<Statement> read(
             TextFile.Bytes bytes, @Nullable CsvMapping mapping, @Nullable Charset charset, ZoneId zone, Quota quota)
             throws IOException {
-        var file = new TextFile(bytes, charset == null && mapping != null ? mapping.charset : charset);
+        TextFile file = open(bytes, mapping, charset);
         List<Statement> statements;
         try {
-            statements = parse(file, mapping, zone, quota);
+            statements = switch (syntax(file)) {
+                case XML -> CamtReader.read(file, quota);
+                case MT940 -> Mt940Reader.read(file, quota);
+                case CSV ->
+                    mapping == null ? readUnmapped(file, zone, quota) : MappedCsvReader.read(file, mapping, quota);
+            };
         } catch (StatementException e) {
             // A file of another format, such as a PDF in a ZIP, need not be text.
             if (e.reason() != Reason.UNKNOWN_FORMAT) {
@@ -80,8 +123,7 @@ public final class StatementReader {
         return statements;
     }
 
-    private static List<Statement> parse(TextFile file, @Nullable CsvMapping mapping, ZoneId zone, Quota quota)
-            throws IOException {
+    private static Syntax syntax(TextFile file) {
         if (file.head().isBlank()) {
             throw new StatementException(Reason.UNKNOWN_FORMAT, "line 1", "the file is empty");
         }
@@ -95,14 +137,15 @@ public final class StatementReader {
             throw unknownFormat();
         }
         if (XML.matcher(file.head()).lookingAt()) {
-            return CamtReader.read(file, quota);
+            return Syntax.XML;
         }
-        if (MT940.matcher(file.head()).lookingAt()) {
-            return Mt940Reader.read(file, quota);
-        }
-        if (mapping != null) {
-            return MappedCsvReader.read(file, mapping, quota);
-        }
+        return MT940.matcher(file.head()).lookingAt()
+                        || Mt940Lines.AT_SIGNS.matcher(file.head()).lookingAt()
+                ? Syntax.MT940
+                : Syntax.CSV;
+    }
+
+    private static List<Statement> readUnmapped(TextFile file, ZoneId zone, Quota quota) throws IOException {
         CsvTable stripe = StripeCsvReader.find(file);
         if (stripe != null) {
             return StripeCsvReader.read(stripe, zone, quota);

@@ -41,7 +41,7 @@ final class StripeCsvReader {
     static List<Statement> read(CsvTable table, ZoneId zone, Quota quota) throws IOException {
         var reader = new StripeCsvReader(table, zone);
         var byCurrency = new LinkedHashMap<String, List<Line>>();
-        table.forEachRow(0, row -> {
+        table.forEachRow(0, row -> false, row -> {
             Currency currency = table.cell(row, "currency").currency(null);
             Line line = reader.line(row, currency);
             quota.count(line, row.position());
@@ -51,7 +51,7 @@ final class StripeCsvReader {
         });
         return byCurrency.entrySet().stream()
                 .map(group -> new Statement(
-                        Statement.Format.STRIPE_CSV, null, group.getKey(), null, null, null, 0, group.getValue()))
+                        Statement.Format.STRIPE_CSV, null, group.getKey(), null, null, null, group.getValue()))
                 .toList();
     }
 

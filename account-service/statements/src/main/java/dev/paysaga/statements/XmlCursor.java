@@ -18,12 +18,14 @@ final class XmlCursor {
 
     private static final int MAX_DEPTH = 64;
     private static final int MAX_STEP_CHARACTERS = 1_000_000;
+    private static final int MAX_STEP_ELEMENTS = 40_000;
     private static final int MAX_NAMES = 5_000;
 
     private final XMLStreamReader xml;
     private final Input input;
     private final Set<String> names = new HashSet<>();
     private int depth;
+    private int elements;
 
     XmlCursor(BufferedReader text) throws IOException, XMLStreamException {
         input = new Input(text);
@@ -41,6 +43,7 @@ final class XmlCursor {
     boolean nextChild() throws XMLStreamException {
         while (true) {
             input.characters = 0;
+            elements = 0;
             int event = next();
             if (event == XMLStreamConstants.START_ELEMENT) {
                 return true;
@@ -61,6 +64,10 @@ final class XmlCursor {
     XmlElement element() throws XMLStreamException {
         String name = name();
         int line = line();
+        if (++elements > MAX_STEP_ELEMENTS) {
+            throw StatementException.malformed(
+                    "line " + line, "an element contains more than " + MAX_STEP_ELEMENTS + " others");
+        }
         String currency = Objects.requireNonNullElse(xml.getAttributeValue(null, "Ccy"), "");
         var text = new StringBuilder();
         var children = new ArrayList<XmlElement>();

@@ -18,6 +18,11 @@ final class ZipArchives {
     /** The end record (APPNOTE.TXT, 4.3.16) has the directory's size at offset 12. A comment of up to 64 KB follows it. */
     private static final int END_BYTES = 22;
 
+    /** With this size, the real one is at offset 40 of the ZIP64 end record (4.3.14). */
+    private static final long IN_ZIP_64 = 0xFFFFFFFFL;
+
+    private static final int END_64_BYTES = 56;
+
     /** {@code ZipFile} holds the directory in memory. */
     private static final int MAX_DIRECTORY_BYTES = StatementFiles.MAX_FILES * 1024;
 
@@ -30,11 +35,15 @@ final class ZipArchives {
             byte[] tail = new byte[(int) Math.min(in.length(), END_BYTES + 0xFFFF)];
             in.seek(in.length() - tail.length);
             in.readFully(tail);
-            int end = new String(tail, StandardCharsets.ISO_8859_1).lastIndexOf("PK\5\6", tail.length - END_BYTES);
+            String signatures = new String(tail, StandardCharsets.ISO_8859_1);
+            int end = signatures.lastIndexOf("PK\5\6", tail.length - END_BYTES);
             if (end < 0) {
                 throw StatementException.malformed("ZIP", "the file is truncated; download it again");
             }
-            if (ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getInt(end + 12) > MAX_DIRECTORY_BYTES) {
+            ByteBuffer records = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN);
+            long size = Integer.toUnsignedLong(records.getInt(end + 12));
+            int end64 = signatures.lastIndexOf("PK\6\6", end - END_64_BYTES);
+            if ((size == IN_ZIP_64 && end64 >= 0 ? records.getLong(end64 + 40) : size) > MAX_DIRECTORY_BYTES) {
                 throw StatementFiles.tooManyFiles();
             }
         }

@@ -1,24 +1,24 @@
 package dev.paysaga.statements;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 
 /** What holds for any bytes: the result is a refusal or consistent statements, and has no control characters. */
 final class AnyInput {
 
-    interface Format {
-        List<Statement> read(TextFile file) throws IOException;
+    interface Reading {
+        List<Statement> get() throws IOException;
     }
 
     private AnyInput() {}
 
-    static void check(byte[] content, Format format) throws IOException {
-        String printed;
+    static void check(Reading reading) throws IOException {
         try {
-            List<Statement> statements = format.read(new TextFile(() -> new ByteArrayInputStream(content), null));
-            for (Statement statement : statements) {
+            for (Statement statement : reading.get()) {
+                checkPrintable(statement.account() + " " + statement.balanced());
+                statement.skipped().forEach(row -> checkPrintable(row.toString()));
                 for (Line line : statement.lines()) {
+                    checkPrintable(line.toString());
                     if (!line.parts().isEmpty()
                             && line.parts().stream()
                                             .mapToLong(Line.Part::amount)
@@ -28,11 +28,12 @@ final class AnyInput {
                     }
                 }
             }
-            printed = statements + " "
-                    + statements.stream().map(Statement::balanced).toList();
         } catch (StatementException refused) {
-            printed = refused.getMessage();
+            checkPrintable(refused.getMessage());
         }
+    }
+
+    private static void checkPrintable(String printed) {
         if (printed.chars().anyMatch(Character::isISOControl)) {
             throw new AssertionError("Control character in " + printed);
         }

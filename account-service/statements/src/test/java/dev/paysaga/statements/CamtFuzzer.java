@@ -8,6 +8,6 @@ public final class CamtFuzzer {
     private CamtFuzzer() {}
 
     public static void fuzzerTestOneInput(byte[] content) throws IOException {
-        AnyInput.check(content, file -> CamtReader.read(file, new Quota()));
+        AnyInput.check(() -> StatementReader.read(content, null));
     }
 }

@@ -22,7 +22,12 @@ class CamtReaderTest {
 
         assertThat(statement)
                 .extracting("account", "currency", "opening", "closing", "skipped")
-                .containsExactly("DE01", "EUR", -1000L, 1010L, 1);
+                .containsExactly(
+                        "DE01",
+                        "EUR",
+                        -1000L,
+                        1010L,
+                        List.of(new SkippedRow("line 13", SkippedRow.Reason.NOT_BOOKED, "PDNG | CRDT | 77 EUR")));
         assertThat(statement.lines())
                 .extracting(Line::amount, line -> line.bookingDate().toString())
                 .containsExactly(tuple(2500L, "2025-12-30"), tuple(-490L, "2025-12-31"));
@@ -154,7 +159,11 @@ class CamtReaderTest {
         if (read) {
             assertThat(one(report))
                     .extracting(Statement::format, Statement::lines, Statement::skipped, Statement::balanced)
-                    .containsExactly(Statement.Format.CAMT_052, one(CAMT).lines(), 1, true);
+                    .containsExactly(
+                            Statement.Format.CAMT_052,
+                            one(CAMT).lines(),
+                            one(CAMT).skipped(),
+                            true);
         } else {
             assertRefused(report, "unknown-format: line 2: this camt.052 report lacks a booked");
         }

@@ -8,11 +8,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Random;
 
 final class Fixtures {
 
     static final String CAMT = seed("statement.xml");
     static final String MT940 = seed("statement.sta");
+    static final String CSV = seed("statement.csv");
+    static final String STRIPE = seed("stripe.csv");
 
     private Fixtures() {}
 
@@ -43,6 +46,10 @@ final class Fixtures {
         assertThatThrownBy(() -> read(file, mapping))
                 .isInstanceOf(StatementException.class)
                 .hasMessageContaining(message);
+    }
+
+    static String pick(Random random, String... choices) {
+        return choices[random.nextInt(choices.length)];
     }
 
     private static String seed(String name) {

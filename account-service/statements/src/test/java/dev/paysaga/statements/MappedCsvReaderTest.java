@@ -39,10 +39,10 @@ class MappedCsvReaderTest {
             1.2E+3       | . |
             -5-          | . |
             (5           | . |
-            5 DR         | . |
+            5 DR         | . | -500
             5 USD        | . |
             5€50         | . |
-            -            | . |
+            +            | . |
             """)
     void an_amount_is_exact_or_refused(String cell, String decimal, Long amount) {
         String file = FILE.replace("12.50", '"' + cell + '"');
@@ -71,7 +71,6 @@ class MappedCsvReaderTest {
     @CsvSource(delimiter = '|', textBlock = """
             2025-04-31,1,a    | row 3, column 1 (Date): "2025-04-31" is not a date
             01/02/2025,1,a    | in the format yyyy-MM-dd
-            2025-12-31,,a     | row 3, column 2 (Amount): the value is missing
             2025-12-31,1      | row 3: found 2 cells
             2025-12-31,1,50,  | row 3: found 4 cells
             2025-12-31,1,"a   | row 3: invalid or truncated CSV
@@ -111,8 +110,9 @@ class MappedCsvReaderTest {
                 .getFirst();
 
         assertThat(statement)
-                .extracting("opening", "closing", "closingDate", "skipped")
-                .containsExactly(100L, 130L, LocalDate.of(2026, 1, 3), 1);
+                .extracting("opening", "closing", "closingDate")
+                .containsExactly(100L, 130L, LocalDate.of(2026, 1, 3));
+        assertThat(statement.skipped()).map(SkippedRow::reason).containsExactly(SkippedRow.Reason.FILTERED_OUT);
         assertThat(statement.lines()).extracting(Line::amount).containsExactly(50L, -20L);
     }
 

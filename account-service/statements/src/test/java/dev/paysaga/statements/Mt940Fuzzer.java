@@ -8,6 +8,6 @@ public final class Mt940Fuzzer {
     private Mt940Fuzzer() {}
 
     public static void fuzzerTestOneInput(byte[] content) throws IOException {
-        AnyInput.check(content, file -> Mt940Reader.read(file, new Quota()));
+        AnyInput.check(() -> StatementReader.read(content, null));
     }
 }

@@ -50,6 +50,24 @@ class Mt940ReaderTest {
     }
 
     @Test
+    void two_at_signs_end_lines_only_in_a_file_that_begins_so() {
+        String lines = MT940.substring(MT940.indexOf(":20:"));
+
+        assertThat(List.of(
+                        lines.replace("\n", "@@"),
+                        "@@" + lines.replace("\n", "@@") + "\r\n",
+                        lines.replace("Ltd", "Ltd@").replace("\n", "@@")))
+                .allSatisfy(file -> assertThat(one(file)).isEqualTo(one(MT940)));
+        assertThat(one(MT940.replace("Ltd", "a@@:60F:"))
+                        .lines()
+                        .getFirst()
+                        .details()
+                        .counterparty())
+                .isEqualTo("Café a@@:60F:");
+        assertRefused("d,t\n1,@@:20:@@:60F:\n", "mapping-needed");
+    }
+
+    @Test
     void balances_can_have_a_decimal_point() {
         assertThat(one(MT940.replace(',', '.'))).isEqualTo(one(MT940));
     }

@@ -36,7 +36,7 @@ class StatementFilesTest {
 
     @Test
     void a_zip_is_read_without_its_system_files_and_names_what_it_skips() throws IOException {
-        StatementFiles read = read(zip(
+        StatementFiles.Result read = read(zip(
                 UTF_8,
                 "March/",
                 "",
@@ -105,6 +105,31 @@ class StatementFilesTest {
     }
 
     @Test
+    @Tag("services")
+    void too_many_entries_are_refused_before_the_first_file_is_read() throws IOException {
+        var files = new StatementFiles(null, null, ZoneOffset.UTC);
+        String half = ":60F:C251229EUR0,\n" + ":61:x\n".repeat(Quota.MAX_ITEMS / 2 + 1);
+        files.add("a", Files.writeString(folder.resolve("a"), half));
+
+        assertThatThrownBy(() -> files.add("b", Files.write(folder.resolve("b"), zip(UTF_8, "c", half + "-"))))
+                .hasMessageContaining("b/c, line 50001: there are more than 100000 entries");
+    }
+
+    @Test
+    @Tag("services")
+    void the_directory_of_a_zip64_is_limited_before_it_is_loaded() throws IOException {
+        byte[] zip = zip(
+                UTF_8,
+                IntStream.range(0, 2 * 0xFFFF)
+                        .mapToObj(n -> n % 2 == 0 ? n + "/" : "")
+                        .toArray(String[]::new));
+        // The end record's size of the directory then refers to the ZIP64 record.
+        Arrays.fill(zip, zip.length - 10, zip.length - 6, (byte) -1);
+
+        assertRefused(zip, "malformed: file 2001: there are more");
+    }
+
+    @Test
     void a_damaged_zip_is_refused_or_has_its_original_statements() throws IOException {
         byte[] good = zip(UTF_8, "a.sta", MT940);
         var random = new Random(1);
@@ -125,10 +150,10 @@ class StatementFilesTest {
                 .hasMessageContaining(message);
     }
 
-    private StatementFiles read(byte[] content) throws IOException {
-        var files = new StatementFiles(null, null, ZoneOffset.UTC, () -> {});
+    private StatementFiles.Result read(byte[] content) throws IOException {
+        var files = new StatementFiles(null, null, ZoneOffset.UTC);
         files.add("", Files.write(folder.resolve("upload"), content));
-        return files;
+        return files.read(() -> {});
     }
 
     /** Changes a byte of the directory's first entry. */

@@ -5,6 +5,7 @@ import static dev.paysaga.statements.Fixtures.MT940;
 import static dev.paysaga.statements.Fixtures.assertRefused;
 import static dev.paysaga.statements.Fixtures.mapping;
 import static dev.paysaga.statements.Fixtures.one;
+import static dev.paysaga.statements.Fixtures.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,10 +56,58 @@ class StatementReaderTest {
         assertRefused(file, "unknown-format: line 1: OFX");
     }
 
+    /** Each entry is invalid, so reading the first would give another refusal. */
+    @ParameterizedTest
+    @Tag("services")
+    @CsvSource(delimiter = '|', textBlock = """
+            :60F:C251229EUR0,~                              | :61:x~
+            :20:1~                                          | :60F:x~:62F:x~
+            <Document><BkToCstmrStmt><Stmt>                 | <Ntry><Sts>BOOK</Sts></Ntry>
+            <Document><BkToCstmrStmt><Stmt><Ntry><Amt/><Amt/> | <TxDtls/>
+            d;a;c;t~                                        | 1;x;x;x~
+            balance_transaction_id,gross~                   | x,x~
+            """)
+    void too_many_entries_are_refused_before_any_is_read(String start, String entry) {
+        String file = (start + entry.repeat(Quota.MAX_ITEMS + 1)).replace('~', '\n');
+
+        assertRefused(file, start.startsWith("d;") ? MAPPING : null, "more than 100000 entries");
+    }
+
     @Test
     @Tag("services")
-    void too_many_entries_are_refused() {
-        assertRefused(":60F:C251229EUR0,\n:62F:C251229EUR0,\n".repeat(Quota.MAX_ITEMS + 1), "more than 100000 entries");
+    void the_largest_number_of_entries_is_read() {
+        String entries = ":61:251229C0,NTRF\n".repeat(Quota.MAX_ITEMS - 1);
+
+        assertThat(one(":60F:C251229EUR0,\n" + entries + ":62F:C251229EUR0,\n").lines())
+                .hasSize(Quota.MAX_ITEMS - 1);
+    }
+
+    @Test
+    @Tag("services")
+    void more_empty_rows_than_a_spreadsheet_has_are_refused() {
+        assertRefused("d;a;c;t\n" + ";\n".repeat((1 << 20) + 1), MAPPING, "empty rows");
+    }
+
+    @Test
+    void each_run_of_unprintable_characters_becomes_one_space() {
+        var unprintable = Pattern.compile("[\\p{Cc}\\xA0\\x{2028}-\\x{202F}\\x{2066}-\\x{2069}\\x{FEFF}]+");
+        for (int character = 0; character <= Character.MAX_VALUE; character++) {
+            String text = "a" + Character.toString(character).repeat(2) + " b";
+
+            assertThat(BankText.clean(text))
+                    .isEqualTo(Normalizer.normalize(unprintable.matcher(text).replaceAll(" "), Normalizer.Form.NFC));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, é", "31, e"})
+    void an_overlong_run_of_combining_marks_is_not_normalized(int marks, String start) {
+        assertThat(one(mt940("e" + "\u0301".repeat(marks)))
+                        .lines()
+                        .getFirst()
+                        .details()
+                        .text())
+                .startsWith(start);
     }
 
     @Test
@@ -128,9 +179,7 @@ class StatementReaderTest {
         for (int i = 0; i < 500; i++) {
             CamtFuzzer.fuzzerTestOneInput(damage(CAMT, random));
             Mt940Fuzzer.fuzzerTestOneInput(damage(MT940, random));
-            AnyInput.check(
-                    damage("d;a;c;t\n2025-12-30;-1.234,50;EUR;\"a\"\"b\"\n", random),
-                    file -> MappedCsvReader.read(file, MAPPING, new Quota()));
+            CsvFuzzer.fuzzerTestOneInput(damage(i % 4 == 0 ? Fixtures.STRIPE : Fixtures.CSV, random));
         }
     }
 
@@ -205,9 +254,5 @@ class StatementReaderTest {
                     random.nextBoolean() ? (byte) random.nextInt() : bytes[random.nextInt(bytes.length)];
         }
         return bytes;
-    }
-
-    private static String pick(Random random, String... choices) {
-        return choices[random.nextInt(choices.length)];
     }
 }

@@ -54,18 +54,22 @@ public final class LedgerClient extends OperatorClient {
 
     public JsonNode importFile(
             String source, byte[] file, @Nullable Long closing, @Nullable LocalDate date, boolean dryRun) {
-        return importFiles(source, List.of(Map.entry("", file)), closing, date, dryRun);
+        return importFiles(source, List.of(Map.entry("", file)), closing, date, dryRun, false);
     }
 
-    /** @param files the name and content of each */
+    /**
+     * @param files the name and content of each
+     * @param allSkipped whether the result lists every skipped row
+     */
     public JsonNode importFiles(
             String source,
             List<Map.Entry<String, byte[]>> files,
             @Nullable Long closing,
             @Nullable LocalDate date,
-            boolean dryRun) {
-        String path =
-                source(source) + "/imports?dryRun=" + dryRun + parameter("closing", closing) + parameter("date", date);
+            boolean dryRun,
+            boolean allSkipped) {
+        String path = source(source) + "/imports?dryRun=" + dryRun + parameter("closing", closing)
+                + parameter("date", date) + (allSkipped ? "&allSkipped=true" : "");
         if (files.size() == 1) {
             return accepted(post(
                     path,

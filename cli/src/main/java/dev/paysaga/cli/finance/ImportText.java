@@ -3,12 +3,15 @@ package dev.paysaga.cli.finance;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paysaga.events.Amounts;
 import java.io.PrintStream;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The result of an import for the terminal. The readers have already removed control characters from all text. */
 public final class ImportText {
+
+    private static final int FIRST_SKIPPED = 10;
 
     private ImportText() {}
 
@@ -48,6 +51,26 @@ public final class ImportText {
         } else if (result.hasNonNull("importId") && result.path("newLines").asLong() > 0) {
             out.println("Import id: " + result.path("importId").asText());
         }
+    }
+
+    static void printSkipped(JsonNode result, boolean all, PrintStream out) {
+        JsonNode rows = result.path("skippedRows");
+        int shown = all ? rows.size() : Math.min(rows.size(), FIRST_SKIPPED);
+        for (int i = 0; i < shown; i++) {
+            JsonNode row = rows.get(i);
+            out.println(skipped(
+                    row.path("position").asText(),
+                    row.path("reason").asText(),
+                    row.path("text").asText()));
+        }
+        if (shown < rows.size()) {
+            out.println(
+                    "Skipped " + (result.path("skippedLines").asInt() - shown) + " more. To list all, add --skipped.");
+        }
+    }
+
+    static String skipped(String position, String reason, String text) {
+        return "Skipped " + position + " (" + reason.toLowerCase(Locale.ROOT).replace('_', ' ') + "): " + text;
     }
 
     /** How a provider's lines contradict the closing balance; empty if they do not. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.paysaga.statements.Details;
 import dev.paysaga.statements.Line;
+import dev.paysaga.statements.SkippedRow;
 import dev.paysaga.statements.Statement;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,7 +37,16 @@ final class StatementJson {
         json.writeObjectField("closing", statement.closing());
         json.writeStringField("closingDate", Objects.toString(statement.closingDate(), null));
         json.writeObjectField("balanced", statement.balanced());
-        json.writeNumberField("skipped", statement.skipped());
+        json.writeNumberField("skipped", statement.skipped().size());
+        json.writeArrayFieldStart("skippedRows");
+        for (SkippedRow row : statement.skipped()) {
+            json.writeStartObject();
+            json.writeStringField("position", row.position());
+            json.writeStringField("reason", row.reason().name());
+            json.writeStringField("text", row.text());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("lines");
         for (Line line : statement.lines()) {
             writeLine(line, json);

@@ -29,8 +29,12 @@ final class StatementTable {
             out.println("Statement " + (i + 1) + " of " + statements.size()
                     + (statement.account() == null ? "" : ", account " + statement.account()));
             printRows(statement, out);
-            out.println("Lines: " + statement.lines().size() + ", skipped: " + statement.skipped() + ". "
-                    + verdict(statement));
+            statement
+                    .skipped()
+                    .forEach(row -> out.println(
+                            ImportText.skipped(row.position(), row.reason().name(), row.text())));
+            out.println("Lines: " + statement.lines().size() + ", skipped: "
+                    + statement.skipped().size() + ". " + verdict(statement));
         }
     }
 

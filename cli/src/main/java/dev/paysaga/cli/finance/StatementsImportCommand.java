@@ -47,6 +47,9 @@ final class StatementsImportCommand extends LedgerCommand {
     @Option(names = "--dry-run", description = "Show what would be stored.")
     private boolean dryRun;
 
+    @Option(names = "--skipped", description = "List all skipped rows, not only the first.")
+    private boolean skipped;
+
     @Option(names = "--json", description = "Print JSON, with amounts in minor units.")
     private boolean json;
 
@@ -85,6 +88,7 @@ final class StatementsImportCommand extends LedgerCommand {
             out.println(result.toPrettyString());
         } else {
             ImportText.print(result, out);
+            ImportText.printSkipped(result, skipped, out);
         }
         return 0;
     }
@@ -92,7 +96,7 @@ final class StatementsImportCommand extends LedgerCommand {
     private JsonNode upload(
             LedgerClient ledger, List<Map.Entry<String, byte[]>> content, @Nullable Long balance, boolean preview) {
         try {
-            return ledger.importFiles(source, content, balance, date, preview);
+            return ledger.importFiles(source, content, balance, date, preview, skipped);
         } catch (StackFailure e) {
             throw String.valueOf(e.getMessage()).contains(StatementException.Reason.WRONG_CHARSET.code() + ":")
                     ? new StackFailure(e.getMessage() + " Use: sources change " + source + " --charset NAME", e)

@@ -92,11 +92,13 @@ final class StatementsReadCommand extends PaysagaCommand {
             if (!Files.isRegularFile(file)) {
                 return StatementReader.read(bytes(file, StatementReader.MAX_BYTES), columns, charset, zone);
             }
-            var content = new StatementFiles(columns, charset, zone, () -> {});
+            var content = new StatementFiles(columns, charset, zone);
             content.add("", file);
-            List<StatementFiles.File> files = content.files();
-            content.skipped().forEach(skipped -> note("Skipped " + skipped));
-            return files.stream().flatMap(each -> each.statements().stream()).toList();
+            StatementFiles.Result result = content.read(() -> {});
+            result.skipped().forEach(skipped -> note("Skipped " + skipped));
+            return result.files().stream()
+                    .flatMap(each -> each.statements().stream())
+                    .toList();
         } catch (StatementException e) {
             String hint = switch (e.reason()) {
                 case MAPPING_NEEDED -> ". Pass --mapping or create " + beside + "; see docs/finance/statements.md.";

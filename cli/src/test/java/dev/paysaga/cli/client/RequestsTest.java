@@ -88,6 +88,7 @@ final class RequestsTest {
                                 Map.entry("a \"b\" 5%.csv", content)),
                         null,
                         null,
+                        false,
                         false);
 
         assertThat(received.getFirst())

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -191,6 +192,23 @@ class FinanceCommandsTest {
         assertThat(errors.toString()).startsWith("Read --closing as " + read);
         assertThat((errors + output.toString(UTF_8)).contains("96.03 EUR below"))
                 .isEqualTo(gap != 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--dry-run, 10, dryRun=true content", "--skipped, 12, allSkipped=true content"})
+    void an_import_names_its_first_skipped_rows_or_all(String option, int shown, String request) {
+        String row = "{\"position\": \"row 2\", \"reason\": \"NOT_BOOKED\", \"text\": \"Van | -7.00\"}";
+        response =
+                "{\"currency\": \"EUR\", \"skippedLines\": 12, \"skippedRows\": " + Collections.nCopies(12, row) + "}";
+
+        assertThat(run("statements import FILE --source main " + option)).isZero();
+
+        assertThat(requests.getLast()).endsWith(request);
+        assertThat(output.toString(UTF_8).lines())
+                .filteredOn("Skipped row 2 (not booked): Van | -7.00"::equals)
+                .hasSize(shown);
+        assertThat(output.toString(UTF_8).contains("Skipped 2 more. To list all, add --skipped."))
+                .isEqualTo(shown < 12);
     }
 
     @Test

@@ -76,7 +76,7 @@ class StatementsReadCommandTest {
 
         assertThat(output()).isEmpty();
         assertThat(errors.toString())
-                .contains("malformed: row 3, column 3 (Amount)", "mapping-needed", "Pass --mapping", "no such file");
+                .contains("malformed: row 4, column 3 (Amount)", "mapping-needed", "Pass --mapping", "no such file");
     }
 
     @Test

@@ -18,12 +18,21 @@ public record ImportItem(
         List<Statement> statements,
         List<String> otherAccounts,
         @Nullable List<String> skippedFiles,
+        @Nullable List<SkippedRow> skippedRows,
         List<LineItem> preview) {
 
     /** Whether a provider's lines do not lead to the closing balance. */
     public boolean differs() {
         return closingGap != null && closingGap != 0;
     }
+
+    /** Whether a row that may have an amount was skipped without the mapping or the source's start asking for it. */
+    public boolean skipsAmounts() {
+        return skippedRows != null
+                && skippedRows.stream().anyMatch(row -> row.reason().matches("NOT_BOOKED|OUTSIDE_TABLE"));
+    }
+
+    public record SkippedRow(String position, String reason, String text) {}
 
     public record Statement(
             @Nullable Long opening,

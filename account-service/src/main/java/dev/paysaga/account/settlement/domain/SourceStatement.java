@@ -1,6 +1,8 @@
 package dev.paysaga.account.settlement.domain;
 
+import dev.paysaga.statements.Details;
 import dev.paysaga.statements.Line;
+import dev.paysaga.statements.SkippedRow;
 import dev.paysaga.statements.Statement;
 import dev.paysaga.statements.StatementFiles;
 import java.time.LocalDate;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A statement that belongs to a source, with only the lines since its start. Each line has a date.
  *
- * @param skipped the number of other lines
+ * @param skipped its other rows and lines
  * @param earlier the skipped lines from before the start, dated at the statement's end
  * @param layout its format and charset, and for other CSV its mapping. Only within one layout does a line always have the same text
  * @param follows whether it begins with an intermediate balance, and its previous page is not in the file
@@ -28,7 +30,7 @@ public record SourceStatement(
         @Nullable Long opening,
         @Nullable StatedBalance closing,
         List<Line> lines,
-        int skipped,
+        List<SkippedRow> skipped,
         List<Line> earlier,
         @Nullable String layout,
         boolean follows,
@@ -40,8 +42,8 @@ public record SourceStatement(
 
     private static final int MAX_OTHER_ACCOUNTS = 100;
 
-    public SourceStatement(@Nullable Long opening, @Nullable StatedBalance closing, List<Line> lines, int skipped) {
-        this(opening, closing, lines, skipped, List.of(), null, false, false, "");
+    public SourceStatement(@Nullable Long opening, @Nullable StatedBalance closing, List<Line> lines) {
+        this(opening, closing, lines, List.of(), List.of(), null, false, false, "");
     }
 
     /** @param otherAccounts the first accounts and currencies whose statements were skipped */
@@ -73,8 +75,8 @@ public record SourceStatement(
                                 .toList())
                         .toList());
         if (names.isEmpty() && given != null) {
-            own = List.of(List.of(new Statement(
-                    Statement.Format.MAPPED_CSV, null, source.currency(), null, null, null, 0, List.of())));
+            own = List.of(List.of(
+                    new Statement(Statement.Format.MAPPED_CSV, null, source.currency(), null, null, null, List.of())));
         }
         if (own.isEmpty()) {
             throw new Refusal(
@@ -102,7 +104,7 @@ public record SourceStatement(
                 pages.getFirst().opening,
                 last.closing,
                 pages.stream().flatMap(page -> page.lines.stream()).toList(),
-                pages.stream().mapToInt(SourceStatement::skipped).sum(),
+                pages.stream().flatMap(page -> page.skipped.stream()).toList(),
                 pages.stream().flatMap(page -> page.earlier.stream()).toList(),
                 last.layout,
                 pages.getFirst().follows,
@@ -158,7 +160,7 @@ public record SourceStatement(
                 opening,
                 end.isBefore(source.startDate()) ? null : closing,
                 lines,
-                statement.skipped() + statement.lines().size() - lines.size(),
+                skipped(source, statement, file, end),
                 statement.lines().stream()
                         .filter(line ->
                                 line.bookingDate() instanceof LocalDate date && date.isBefore(source.startDate()))
@@ -168,6 +170,30 @@ public record SourceStatement(
                 statement.page().follows(),
                 statement.page().continues() || statement.format() == Statement.Format.CAMT_052,
                 file);
+    }
+
+    private static List<SkippedRow> skipped(Source source, Statement statement, String file, LocalDate end) {
+        var skipped = new ArrayList<SkippedRow>();
+        String prefix = file.isEmpty() ? "" : file + ", ";
+        statement
+                .skipped()
+                .forEach(row -> skipped.add(new SkippedRow(prefix + row.position(), row.reason(), row.text())));
+        for (Line line : statement.lines()) {
+            LocalDate date = date(notAfter(end, line));
+            if (date.isBefore(source.startDate())) {
+                Details details = line.details();
+                skipped.add(SkippedRow.of(
+                        prefix + date,
+                        SkippedRow.Reason.BEFORE_START,
+                        Stream.of(
+                                        source.format(line.amount()),
+                                        details.counterparty(),
+                                        details.reference(),
+                                        details.text())
+                                .filter(Objects::nonNull)));
+            }
+        }
+        return skipped;
     }
 
     /**
@@ -206,7 +232,9 @@ public record SourceStatement(
                 opening,
                 closing,
                 Stream.concat(lines.stream(), earlier.stream()).toList(),
-                skipped - earlier.size(),
+                skipped.stream()
+                        .filter(row -> row.reason() != SkippedRow.Reason.BEFORE_START)
+                        .toList(),
                 List.of(),
                 layout,
                 follows,

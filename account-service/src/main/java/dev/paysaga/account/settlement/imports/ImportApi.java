@@ -32,7 +32,7 @@ class ImportApi {
 
     private static final String SOURCE = "/v1/statement-sources/{name}";
     private static final int MAX_PAGE_SIZE = 1000;
-    private static final Set<String> IMPORT_PARAMETERS = Set.of("dryRun", "closing", "date");
+    private static final Set<String> IMPORT_PARAMETERS = Set.of("dryRun", "closing", "date", "allSkipped");
 
     private final StatementImports imports;
     private final ProviderStatements providers;
@@ -69,7 +69,7 @@ class ImportApi {
     @PreAuthorize(Scopes.OPS)
     @ApiOperation(
             value =
-                    "Imports a camt, MT940, CSV or ZIP file, or several as multipart/form-data, up to 64 MB; closing and date state its closing balance",
+                    "Imports a camt, MT940, CSV or ZIP file, or several as multipart/form-data, up to 64 MB; closing and date state its closing balance, and allSkipped lists more than 1,000 skipped rows",
             idempotencyKey = false,
             problems = {
                 "409 line-differs",
@@ -91,6 +91,7 @@ class ImportApi {
             @RequestParam(defaultValue = "false") boolean dryRun,
             @RequestParam @Nullable Long closing,
             @RequestParam @Nullable String date,
+            @RequestParam(defaultValue = "false") boolean allSkipped,
             InputStream file,
             HttpServletRequest request,
             Caller caller) {
@@ -101,14 +102,15 @@ class ImportApi {
                 .forEach((parameter, values) -> fields.require(
                         IMPORT_PARAMETERS.contains(parameter) && !values[0].isEmpty(),
                         parameter,
-                        "must be dryRun, closing or date, with a value"));
+                        "must be dryRun, closing, date or allSkipped, with a value"));
         fields.require((closing == null) == (date == null), "closing", "and date must be given together");
         StatedBalance balance = closing == null || date == null
                 ? null
                 : new StatedBalance(fields.date("date", date), fields.balance("closing", closing), null);
         fields.check();
         return imports.importFile(
-                new StatementImports.Request(name, balance, dryRun, caller.subject()), new Upload(file, request));
+                new StatementImports.Request(name, balance, dryRun, allSkipped, caller.subject()),
+                new Upload(file, request));
     }
 
     @PostMapping(SOURCE + "/fetch")

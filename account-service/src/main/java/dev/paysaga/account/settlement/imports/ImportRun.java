@@ -13,8 +13,10 @@ import dev.paysaga.account.settlement.domain.SourceStatement;
 import dev.paysaga.account.settlement.domain.StatedBalance;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.statements.Line;
+import dev.paysaga.statements.SkippedRow;
 import dev.paysaga.statements.StatementFiles;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class ImportRun {
 
     private static final int MAX_PREVIEW = 20;
     private static final int MAX_STATEMENTS = 100;
+    private static final int MAX_SKIPPED = 1000;
 
     private final UUID id = EventIds.next(System.currentTimeMillis());
     private final ImportStore store;
@@ -37,6 +40,7 @@ final class ImportRun {
     private final Runnable afterWrite;
     private final List<ImportedStatement> statements = new ArrayList<>();
     private final List<PreviewLine> preview = new ArrayList<>();
+    private final List<SkippedRow> skipped = new ArrayList<>();
     private final Set<@Nullable String> layouts = new HashSet<>();
 
     /** A dry run stores nothing, so it must remember the lines of its earlier files. */
@@ -44,7 +48,6 @@ final class ImportRun {
 
     private int newLines;
     private int knownLines;
-    private int skippedLines;
     private long newAmount;
     private @Nullable Long closingGap;
 
@@ -94,18 +97,28 @@ final class ImportRun {
         store.stateLive(source, id, balance, uptoLine);
     }
 
-    ImportResult finishFile(StatementFiles files, boolean knownFile, List<String> otherAccounts, String actor) {
+    ImportResult finishFile(
+            StatementFiles.Result files,
+            boolean knownFile,
+            List<String> otherAccounts,
+            boolean allSkipped,
+            String actor) {
         if (!dryRun) {
             String layout = layouts.size() == 1 ? layouts.iterator().next() : null;
             store.recordImport(source, id, files.sha256(), layout, newLines, actor);
         }
-        return result(knownFile, statements, otherAccounts, files.skipped());
+        return result(knownFile, statements, otherAccounts, files.skipped(), allSkipped ? skipped.size() : MAX_SKIPPED);
     }
 
     /** Reports all pages of the provider's API as one statement. */
     ImportResult finishFetch(@Nullable StatedBalance balance, String actor) {
         store.recordImport(source, id, null, null, newLines, actor);
-        return result(false, List.of(summary(null, balance, newLines, knownLines, skippedLines)), List.of(), List.of());
+        return result(
+                false,
+                List.of(summary(null, balance, newLines, knownLines, skipped.size())),
+                List.of(),
+                List.of(),
+                MAX_SKIPPED);
     }
 
     private void insert(List<NewEntry> entries) {
@@ -144,9 +157,14 @@ final class ImportRun {
     private void count(SourceStatement statement, int added) {
         int known = statement.lines().size() - added;
         knownLines += known;
-        skippedLines += statement.skipped();
+        skipped.addAll(statement.skipped());
         if (statements.size() < MAX_STATEMENTS) {
-            statements.add(summary(statement.opening(), statement.closing(), added, known, statement.skipped()));
+            statements.add(summary(
+                    statement.opening(),
+                    statement.closing(),
+                    added,
+                    known,
+                    statement.skipped().size()));
         }
     }
 
@@ -165,7 +183,8 @@ final class ImportRun {
             boolean knownFile,
             List<ImportedStatement> summaries,
             List<String> otherAccounts,
-            List<String> skippedFiles) {
+            List<String> skippedFiles,
+            int maxSkipped) {
         return new ImportResult(
                 dryRun ? null : id,
                 source.name(),
@@ -174,12 +193,16 @@ final class ImportRun {
                 knownFile,
                 newLines,
                 knownLines,
-                skippedLines,
+                skipped.size(),
                 newAmount,
                 closingGap,
                 summaries,
                 otherAccounts,
                 skippedFiles,
+                skipped.stream()
+                        .sorted(Comparator.comparing(SkippedRow::reason))
+                        .limit(maxSkipped)
+                        .toList(),
                 preview);
     }
 }

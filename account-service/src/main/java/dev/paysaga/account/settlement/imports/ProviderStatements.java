@@ -145,7 +145,7 @@ final class ProviderStatements {
             FetchCursor next = cursor.after(page.lines(), page.next());
             transaction.executeWithoutResult(status -> {
                 sources.lockActive(source.name());
-                run.addProvider(new SourceStatement(null, null, page.lines(), 0));
+                run.addProvider(new SourceStatement(null, null, page.lines()));
                 fetches.save(source, next);
             });
             cursor = next;

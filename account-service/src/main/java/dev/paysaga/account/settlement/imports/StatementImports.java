@@ -12,35 +12,36 @@ import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.account.settlement.domain.SourceStatement;
 import dev.paysaga.account.settlement.domain.StatedBalance;
 import dev.paysaga.saga.web.InvalidRequest;
-import dev.paysaga.saga.web.Problem;
 import dev.paysaga.statements.CsvMapping;
 import dev.paysaga.statements.StatementException;
 import dev.paysaga.statements.StatementFiles;
+import dev.paysaga.statements.StatementReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/** Imports statement files: all lines of an upload, or none. A replica holds one upload at a time, which bounds its memory. */
+/** Imports statement files: all lines of an upload, or none. */
 @Component
 final class StatementImports {
 
-    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(20);
+    /** Uploads are received and checked against the limits before their turn, so that a slow or oversized one delays no other. */
+    private final ImportPermits uploads = new ImportPermits(3);
 
-    private final Semaphore turn = new Semaphore(1, true);
+    /** In containers, temporary files are in memory. Together they may be as large as one upload. */
+    private final ImportPermits space = new ImportPermits(StatementReader.MAX_BYTES + Spool.BLOCK_BYTES);
+
+    /** A replica holds the lines of one upload at a time, which bounds its heap. */
+    private final ImportPermits turn = new ImportPermits(1);
+
     private final SourceService sources;
     private final SourceStore clock;
     private final ImportStore store;
@@ -60,15 +61,21 @@ final class StatementImports {
         this.transaction = transaction;
     }
 
-    /** @param closing the operator's closing balance, for a file that has none */
-    record Request(String source, @Nullable StatedBalance closing, boolean dryRun, String actor) {}
+    /**
+     * @param closing the operator's closing balance, for a file that has none
+     * @param allSkipped whether the result lists every skipped row
+     */
+    record Request(String source, @Nullable StatedBalance closing, boolean dryRun, boolean allSkipped, String actor) {}
 
     ImportResult importFile(Request request, Upload upload) {
-        awaitTurn();
+        return uploads.withOne(() -> importOnOwnThread(request, upload));
+    }
+
+    private ImportResult importOnOwnThread(Request request, Upload upload) {
         // Parsing never blocks, so on a virtual thread it would occupy a carrier thread that payments need.
         try (var thread = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().name("statement-import").factory())) {
-            return CompletableFuture.supplyAsync(() -> readAndImport(request, upload), thread)
+            return CompletableFuture.supplyAsync(() -> receiveAndImport(request, upload), thread)
                     .join();
         } catch (CompletionException e) {
             upload.discardRest();
@@ -78,24 +85,10 @@ final class StatementImports {
                 case RuntimeException other -> other;
                 case null, default -> e;
             };
-        } finally {
-            turn.release();
         }
     }
 
-    private void awaitTurn() {
-        try {
-            if (turn.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                return;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        throw Problem.of(HttpStatus.SERVICE_UNAVAILABLE, "import-busy", "Another import is running. Try again shortly.")
-                .withHeader(HttpHeaders.RETRY_AFTER, "10");
-    }
-
-    private ImportResult readAndImport(Request request, Upload upload) {
+    private ImportResult receiveAndImport(Request request, Upload upload) {
         Source source = sources.get(request.source());
         LocalDate today = LocalDate.ofInstant(clock.now(), source.zone());
         if (request.closing() instanceof StatedBalance closing && closing.date().isAfter(today.plusDays(1))) {
@@ -104,14 +97,24 @@ final class StatementImports {
         CsvMapping mapping = source.mapping() instanceof String json
                 ? CsvMapping.parse(json.getBytes(StandardCharsets.UTF_8))
                 : null;
-        var pace = new BackgroundPace(properties.pauseFactor());
         Charset charset = source.charset() instanceof String name ? Charset.forName(name) : null;
-        var files = new StatementFiles(mapping, charset, source.zone(), pace::pause);
-        try {
-            upload.readInto(files);
+        var files = new StatementFiles(mapping, charset, source.zone());
+        try (var spool = new Spool(space)) {
+            upload.addTo(files, spool);
+            turn.acquire(1);
+            try {
+                var pace = new BackgroundPace(properties.pauseFactor());
+                return store(request, source, files.read(pace::pause), today, pace);
+            } finally {
+                turn.release(1);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private ImportResult store(
+            Request request, Source source, StatementFiles.Result files, LocalDate today, BackgroundPace pace) {
         SourceStatement.Selection own = SourceStatement.select(source, files.files(), request.closing(), today);
         return Objects.requireNonNull(transaction.execute(status -> {
             Source locked = sources.lockActive(source.name());
@@ -122,7 +125,7 @@ final class StatementImports {
             } else {
                 own.statements().forEach(run::addProvider);
             }
-            return run.finishFile(files, known, own.otherAccounts(), request.actor());
+            return run.finishFile(files, known, own.otherAccounts(), request.allSkipped(), request.actor());
         }));
     }
 }

@@ -7,8 +7,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.tomcat.util.http.fileupload.FileItemIterator;
 import org.apache.tomcat.util.http.fileupload.FileItemStream;
@@ -23,25 +21,19 @@ record Upload(InputStream body, HttpServletRequest request) {
 
     private static final int MAX_PART_HEADER_BYTES = 4096;
 
-    private interface Receiving<T> {
+    interface Receiving<T> {
         T get() throws IOException;
     }
 
-    /** The readers need a file, since they read the content more than once. Only its owner can read the temporary one. */
-    void readInto(StatementFiles files) throws IOException {
-        Path file = Files.createTempFile("statement", null);
-        try {
-            if (StringUtils.startsWithIgnoreCase(request.getContentType(), MediaType.MULTIPART_FORM_DATA_VALUE)) {
-                readParts(files, file);
-            } else {
-                files.add("", spool(body, file));
-            }
-        } finally {
-            Files.delete(file);
+    void addTo(StatementFiles files, Spool spool) throws IOException {
+        if (StringUtils.startsWithIgnoreCase(request.getContentType(), MediaType.MULTIPART_FORM_DATA_VALUE)) {
+            addParts(files, spool);
+        } else {
+            files.add("", spool.store(body));
         }
     }
 
-    private void readParts(StatementFiles files, Path file) throws IOException {
+    private void addParts(StatementFiles files, Spool spool) throws IOException {
         var form = new FileUpload();
         form.setPartHeaderSizeMax(MAX_PART_HEADER_BYTES);
         FileItemIterator parts = receive(() -> form.getItemIterator(new ServletRequestContext(request)));
@@ -51,7 +43,7 @@ record Upload(InputStream body, HttpServletRequest request) {
             if (part.isFormField()) {
                 throw new InvalidRequest("body", "must contain only files; put other values in the query");
             }
-            files.add(receive(part::getName), spool(receive(part::openStream), file));
+            files.add(receive(part::getName), spool.store(receive(part::openStream)));
         }
         // The parser takes a connection that breaks right after a boundary for the end of the form.
         discardRest();
@@ -62,17 +54,7 @@ record Upload(InputStream body, HttpServletRequest request) {
         receive(() -> body.transferTo(OutputStream.nullOutputStream()));
     }
 
-    private static Path spool(InputStream content, Path file) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            byte[] buffer = new byte[64 * 1024];
-            for (int length; (length = receive(() -> content.read(buffer))) >= 0; ) {
-                out.write(buffer, 0, length);
-            }
-        }
-        return file;
-    }
-
-    private static <T> T receive(Receiving<T> step) {
+    static <T> T receive(Receiving<T> step) {
         try {
             return step.get();
         } catch (IOException | InvalidFileNameException e) {

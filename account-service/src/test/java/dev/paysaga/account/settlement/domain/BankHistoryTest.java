@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paysaga.statements.Details;
 import dev.paysaga.statements.Line;
+import dev.paysaga.statements.SkippedRow;
 import dev.paysaga.statements.Statement;
 import dev.paysaga.statements.StatementFiles;
 import java.time.LocalDate;
@@ -114,8 +115,7 @@ class BankHistoryTest {
                     .toList();
             long opening = Long.parseLong(parts[1]);
             long closing = opening + lines.stream().mapToLong(Line::amount).sum();
-            var read =
-                    new Statement(Statement.Format.valueOf(parts[0]), "XX01", "EUR", opening, closing, START, 0, lines);
+            var read = new Statement(Statement.Format.valueOf(parts[0]), "XX01", "EUR", opening, closing, START, lines);
             SourceStatement statement = SourceStatement.select(
                             BANK, List.of(new StatementFiles.File("", List.of(read))), null, START)
                     .statements()
@@ -141,8 +141,8 @@ class BankHistoryTest {
                 .map(amount -> new BankHistory.Entry(START, amount, 0, null))
                 .toList();
         var stored = new BankHistory(BANK, Map.of(START, 40L), morning, List.of(new StatedBalance(START, 40, null)));
-        var evening = new Statement(
-                Statement.Format.CAMT_052, "XX01", "EUR", 40L, 65L, START, 0, List.of(line(0, 25, "DEP-2")));
+        var evening =
+                new Statement(Statement.Format.CAMT_052, "XX01", "EUR", 40L, 65L, START, List.of(line(0, 25, "DEP-2")));
 
         SourceStatement read = SourceStatement.select(
                         BANK, List.of(new StatementFiles.File("", List.of(evening))), null, START.plusDays(1))
@@ -163,7 +163,7 @@ class BankHistoryTest {
             assertThatThrownBy(() -> history.add(statement(damaged, 0, damaged.size())))
                     .hasMessageContaining("a gap of");
         }
-        var doubled = new Statement(Statement.Format.MT940, "XX01", "EUR", 0L, 300L, START, 0, List.of(one, two, two));
+        var doubled = new Statement(Statement.Format.MT940, "XX01", "EUR", 0L, 300L, START, List.of(one, two, two));
         assertThatThrownBy(() -> SourceStatement.select(
                         BANK, List.of(new StatementFiles.File("", List.of(doubled))), null, START))
                 .hasMessageContaining("Export it again");
@@ -216,14 +216,7 @@ class BankHistoryTest {
                 List.of(),
                 false);
         var file = new Statement(
-                Statement.Format.MAPPED_CSV,
-                null,
-                "EUR",
-                0L,
-                0L,
-                START,
-                0,
-                List.of(line(0, 5, text), line(0, -5, text)));
+                Statement.Format.MAPPED_CSV, null, "EUR", 0L, 0L, START, List.of(line(0, 5, text), line(0, -5, text)));
         return SourceStatement.select(source, List.of(new StatementFiles.File("", List.of(file))), null, START)
                 .statements()
                 .getFirst();
@@ -239,15 +232,16 @@ class BankHistoryTest {
                 null,
                 2L,
                 START.plusDays(1),
-                0,
                 List.of(line(-1, 7, "Old"), line(5, 1, "Value date"), undated));
-        var other = new Statement(Statement.Format.MT940, "XX02", "EUR", 0L, 0L, START, 0, List.of());
+        var other = new Statement(Statement.Format.MT940, "XX02", "EUR", 0L, 0L, START, List.of());
 
         SourceStatement.Selection selected =
                 SourceStatement.select(BANK, List.of(new StatementFiles.File("", List.of(other, own))), null, START);
 
         assertThat(selected.otherAccounts()).containsExactly("XX02 EUR");
-        assertThat(selected.statements().getFirst().skipped()).isOne();
+        assertThat(selected.statements().getFirst().skipped())
+                .containsExactly(new SkippedRow(
+                        START.minusDays(1).toString(), SkippedRow.Reason.BEFORE_START, "0.07 EUR | Old"));
         assertThat(selected.statements().getFirst().lines())
                 .extracting(Line::bookingDate)
                 .containsExactly(START.plusDays(1), START.plusDays(1));
@@ -279,7 +273,7 @@ class BankHistoryTest {
     private static SourceStatement selected(long opening, int closingDay, Line... lines) {
         long closing = opening + Stream.of(lines).mapToLong(Line::amount).sum();
         var file = new Statement(
-                Statement.Format.MT940, "XX01", "EUR", opening, closing, START.plusDays(closingDay), 0, List.of(lines));
+                Statement.Format.MT940, "XX01", "EUR", opening, closing, START.plusDays(closingDay), List.of(lines));
         return SourceStatement.select(BANK, List.of(new StatementFiles.File("", List.of(file))), null, START)
                 .statements()
                 .getFirst();
@@ -315,8 +309,7 @@ class BankHistoryTest {
         return new SourceStatement(
                 opening,
                 new StatedBalance(SourceStatement.date(all.get(to - 1)), closing, null),
-                all.subList(from, to),
-                0);
+                all.subList(from, to));
     }
 
     private static Line line(int day, long amount, String text) {

@@ -91,7 +91,7 @@ public final class GeneratedBank {
                 balance(file.from()),
                 balance(file.to()),
                 movements.get(file.to() - 1).date(),
-                0,
+                List.of(),
                 lines,
                 file.page());
     }

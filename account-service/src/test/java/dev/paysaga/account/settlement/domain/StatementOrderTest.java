@@ -105,7 +105,7 @@ class StatementOrderTest {
                 opening,
                 opening + lines.stream().mapToLong(Line::amount).sum(),
                 day,
-                0,
+                List.of(),
                 lines,
                 new Statement.Page(text.startsWith("-"), text.endsWith("-")));
     }

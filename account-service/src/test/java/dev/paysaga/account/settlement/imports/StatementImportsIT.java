@@ -2,6 +2,7 @@ package dev.paysaga.account.settlement.imports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.account.settlement.SettlementTestBase;
 import dev.paysaga.sandbox.BankStatement;
@@ -358,6 +359,55 @@ class StatementImportsIT extends SettlementTestBase {
                 .contains("signs");
         Callable<Integer> once = () -> imported(bank, "?closing=2500&date=2025-03-10", file);
         assertThat(atOnce(List.of(once, once, once))).containsExactlyInAnyOrder(2, 0, 0);
+    }
+
+    @Test
+    void skipped_rows_are_counted_and_listed_with_pending_ones_first() {
+        createSources(0);
+        String mapping =
+                "{\\'currency\\': \\'" + currency + "\\', \\'columns\\': {\\'date\\': \\'d\\', \\'amount\\': \\'a\\'}}";
+        post(OPS, SOURCES + "/" + bank + "/changes", "{'mapping': '" + mapping + "'}")
+                .expectStatus()
+                .isOk();
+        String file = "d,a\n2025-03-01,9.99\n" + "2025-03-09,-\n".repeat(1000) + "2025-03-10,12.50\nPending,-7.00\n";
+
+        JsonNode result = json(upload(bank, "?closing=1250&date=2025-03-10", file));
+
+        assertThat(values(result, "newLines", "skippedLines")).isEqualTo("1 1002");
+        assertThat(result.path("skippedRows")).hasSize(1000);
+        assertThat(result.path("skippedRows").valueStream().limit(3))
+                .map(row -> values(row, "position", "reason", "text"))
+                .containsExactly(
+                        "row 1004 NOT_BOOKED Pending | -7.00",
+                        "2025-03-01 BEFORE_START 9.99 " + currency,
+                        "row 3 NO_AMOUNT 2025-03-09 | -");
+        assertThat(json(upload(bank, "?closing=1250&date=2025-03-10&allSkipped=true", file))
+                        .path("skippedRows"))
+                .hasSize(1002);
+    }
+
+    @Test
+    void an_oversized_upload_delays_no_other_import() throws IOException {
+        createSources(0);
+        byte[] oversized = (":60F:C250310EUR0,\n" + ":61:250310C1,NTRF\n".repeat(100_001)).getBytes(UTF_8);
+        try (var socket = new Socket("127.0.0.1", port)) {
+            socket.getOutputStream()
+                    .write(("POST " + SOURCES + "/" + bank
+                                    + "/imports HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nAuthorization: Bearer "
+                                    + OPS + "\r\nContent-Type: text/plain\r\nContent-Length: " + (oversized.length + 1)
+                                    + "\r\n\r\n")
+                            .getBytes(UTF_8));
+            socket.getOutputStream().write(oversized);
+            await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                    .anyMatch(thread -> thread.getName().equals("statement-import")));
+
+            assertThat(imported(bank, "", mt940(0, 10, 5, "10 5 One"))).isOne();
+
+            socket.getOutputStream().write('\n');
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .startsWith("HTTP/1.1 422")
+                    .contains("more than 100000 entries");
+        }
     }
 
     @Test
