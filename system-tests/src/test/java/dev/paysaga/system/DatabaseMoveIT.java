@@ -139,16 +139,14 @@ final class DatabaseMoveIT {
     @Test
     @Order(3)
     void logical_replication_sends_only_the_unsent_rows() throws Exception {
-        Databases target = startEmptyServer();
+        startEmptyServer();
         runFromGuide("--schema-only");
         runFromGuide("create publication");
         runFromGuide("create subscription");
-        until(() -> target.number("account", "select count(*) from pg_subscription_rel where srsubstate <> 'r'") == 0);
+        runFromGuide("pg_subscription_rel");
 
         assertHarmless(() -> {
-            long end = number("select pg_current_wal_lsn() - '0/0'");
-            until(() -> number("select confirmed_flush_lsn - '0/0' from pg_replication_slots where slot_name = 'move'")
-                    >= end);
+            runFromGuide("confirmed_flush_lsn");
             runFromGuide("drop subscription");
             runFromGuide("setval");
         });
@@ -242,12 +240,10 @@ final class DatabaseMoveIT {
         return servers.getLast();
     }
 
-    private Databases startEmptyServer() throws IOException, SQLException {
+    private void startEmptyServer() throws IOException, SQLException {
         newServer(18).start(otherPort);
         Ports ports = Ports.from(Map.of(stack.ports().of("account-db").variable(), Integer.toString(otherPort)));
-        var target = new Databases(ports, stack.secrets());
-        target.create("account", "account");
-        return target;
+        new Databases(ports, stack.secrets()).create("account", "account");
     }
 
     private void runFromGuide(String words) throws IOException {
