@@ -1,4 +1,4 @@
-# On top of docker-compose.yml, for Podman before 5.8 and Docker Engine before 25, which cannot probe more often while a container
+# On top of docker-compose.yml, for any Podman and for Docker Engine before 25, which cannot probe more often while a container
 # starts. Every start takes longer: a container counts as healthy after 15 s at the earliest.
 #
 #   docker compose -f docker-compose.yml -f docker-compose.podman.yml up --wait

@@ -564,6 +564,9 @@ services:
     networks: [bus]
     ports: ["127.0.0.1:${PAYSAGA_GRAFANA_PORT:-3000}:3000"]
     environment:
+      # Docker passes its proxy to each container, but the health check and Prometheus are local.
+      http_proxy: ""
+      HTTP_PROXY: ""
       # It listens on this machine only, and may only be looked at.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

@@ -229,6 +229,9 @@ services:
       XDG_CONFIG_HOME: /tmp
       XDG_DATA_HOME: /certificates
       GOMEMLIMIT: 40MiB
+      # Docker passes its proxy to each container, but the health check and the services are local.
+      http_proxy: ""
+      HTTP_PROXY: ""
     volumes:
       - caddy-settings:/etc/caddy:ro
       - caddy:/certificates
