@@ -30,8 +30,18 @@ record OutboxRow(
     /** The columns that {@link #read} expects, in its order. */
     static final String COLUMNS = "id, aggregate_id, event_type, topic, payload, headers, created_at";
 
+    private static final int OVERHEAD = 512;
+
     boolean isComplete() {
         return payload != null && payload.length > 0 && topic != null && !topic.isBlank();
+    }
+
+    /** Roughly the bytes that it takes in memory and in a record, which has the key twice. */
+    int size() {
+        return OVERHEAD
+                + (payload == null ? 0 : payload.length)
+                + (headers == null ? 0 : headers.length())
+                + (aggregateId == null ? 0 : 2 * aggregateId.length());
     }
 
     /** From the stream, as Debezium has decoded it. */

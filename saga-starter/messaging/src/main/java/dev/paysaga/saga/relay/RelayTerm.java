@@ -26,8 +26,10 @@ final class RelayTerm {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayTerm.class);
 
-    /** Bounds the memory for collected rows while the stream always has more. */
+    /** Collected rows are sent at this number, even if the stream has more. */
     private static final int MAX_COLLECTED = 100;
+
+    private static final int MAX_COLLECTED_BYTES = 1024 * 1024;
 
     private static final Pacer PACER = new Pacer(MAX_COLLECTED);
 
@@ -45,6 +47,7 @@ final class RelayTerm {
     private final RelayProperties properties;
 
     private final Queue<CollectedRow> collected = new ArrayDeque<>();
+    private long collectedBytes;
     private long nextQuery = System.nanoTime();
 
     /** Rows since the last mark. */
@@ -87,7 +90,8 @@ final class RelayTerm {
         backFillOnce();
         if (!backFill.covers(transaction)) {
             collected.add(new CollectedRow(transaction, row));
-            if (collected.size() >= MAX_COLLECTED) {
+            collectedBytes += row.size();
+            if (collected.size() >= MAX_COLLECTED || collectedBytes >= MAX_COLLECTED_BYTES) {
                 sendCollected();
             }
         }
@@ -125,6 +129,7 @@ final class RelayTerm {
     private void sendCollected() throws SQLException {
         long began = System.nanoTime();
         int rows = collected.size();
+        collectedBytes = 0;
         for (CollectedRow next = collected.poll(); next != null; next = collected.poll()) {
             waiting.begin(ReaderWait.SYNCHRONOUS_STANDBY);
             visibility.awaitVisible(next.transaction());

@@ -16,6 +16,7 @@ class PublisherTest {
                 ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, "5",
                 ProducerConfig.RETRIES_CONFIG, "0",
                 ProducerConfig.TRANSACTIONAL_ID_CONFIG, "orders",
+                ProducerConfig.MAX_REQUEST_SIZE_CONFIG, "1000",
                 ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
 
         assertThat(Publisher.settings(application))
@@ -23,7 +24,7 @@ class PublisherTest {
                 .containsEntry(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true)
                 .containsEntry(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1)
                 .containsEntry(ProducerConfig.RETRIES_CONFIG, Integer.MAX_VALUE)
-                .doesNotContainKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
+                .doesNotContainKeys(ProducerConfig.TRANSACTIONAL_ID_CONFIG, ProducerConfig.MAX_REQUEST_SIZE_CONFIG)
                 .containsEntry(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
     }
 }

@@ -17,7 +17,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
-/** An application that only relays, in a process of its own, so that it can be frozen and its processor time measured. */
+/** An application that only relays, in a process of its own with a small server's heap. It can be frozen, and its processor time measured. */
 final class RelayProcess implements AutoCloseable {
 
     private final Process process;
@@ -30,7 +30,8 @@ final class RelayProcess implements AutoCloseable {
         process = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
-                        "-Xmx256m",
+                        "-Xmx128m",
+                        "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
                         classPath,
                         Application.class.getName(),
@@ -41,6 +42,7 @@ final class RelayProcess implements AutoCloseable {
                         "--spring.datasource.username=" + outbox.database.username(),
                         "--spring.datasource.password=" + outbox.database.password(),
                         "--spring.kafka.bootstrap-servers=" + outbox.broker.bootstrapServers(),
+                        "--saga.produces=" + outbox.topic,
                         "--saga.relay.username=" + outbox.database.relayUsername(),
                         "--saga.relay.password=" + outbox.database.relayPassword(),
                         "--saga.relay.slot-name=" + outbox.database.name()))
@@ -57,10 +59,14 @@ final class RelayProcess implements AutoCloseable {
 
     /** Processor time since the start, of all threads. */
     Duration processorTime() throws IOException {
+        requireAlive();
+        return process.info().totalCpuDuration().orElseThrow();
+    }
+
+    void requireAlive() throws IOException {
         if (!process.isAlive()) {
             throw new IllegalStateException("The relay's process has ended:\n" + Files.readString(log));
         }
-        return process.info().totalCpuDuration().orElseThrow();
     }
 
     void signal(String name) throws IOException, InterruptedException {
