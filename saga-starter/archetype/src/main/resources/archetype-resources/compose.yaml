@@ -25,6 +25,8 @@ services:
       paysaga: { aliases: [guest.paysaga.internal] }
     ports: ["127.0.0.1:${SERVER_PORT:-${PAYSAGA_GUEST_PORT:-8090}}:8080"]
     environment:
+      # The stand-in makes up parcel numbers.
+      CARRIER_URL: ${CARRIER_URL:-stand-in}
       MANAGEMENT_SERVER_PORT: 9080
       SPRING_DATASOURCE_URL: jdbc:postgresql://database:5432/shipping
       SPRING_DATASOURCE_USERNAME: shipping
@@ -33,6 +35,11 @@ services:
       SAGA_SCHEMA_REGISTRY_URL: http://registry:8080/apis/ccompat/v7
       SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLIC_KEY_LOCATION: file:/keys/jwt-public.pem
     volumes: ["${PAYSAGA_STATE:?names the folder in which Paysaga keeps its secrets}/secrets/jwt-public.pem:/keys/jwt-public.pem:ro"]
+    # Makes "up --wait" wait for the first start: orders that are paid before it are not shipped.
+    healthcheck:
+      test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/8080"]
+      interval: 2s
+      start_period: 240s
     depends_on:
       database: { condition: service_healthy }
 

@@ -73,7 +73,7 @@ final class ServiceGuide implements AutoCloseable {
         }
     }
 
-    /** K-1 is shipped once, and K-2 is refunded and restocked once. */
+    /** K-3 is shipped once, and K-2 is refunded and restocked once. */
     void assertRefundedOnce(PaymentSystem system) {
         var services = new Services(system);
         String token = services.merchant("acme").token();
@@ -95,10 +95,12 @@ final class ServiceGuide implements AutoCloseable {
                 .contains("/paysaga/shipping");
         assertThat(events(system, "inventory.compensations", "StockRestocked")).containsOnlyOnce(refunded);
         assertThat(events(system, "account.compensations", "RefundCompleted")).containsOnlyOnce(refunded);
+        String shipped = order.apply("K-3").path("orderId").asText();
+        // This waits for the parcel, which the kill may have postponed beyond the refund.
+        assertInConsole(system, shipped);
         assertThat(events(system, "shipping.events", "OrderShipped"))
-                .containsOnlyOnce(order.apply("K-1").path("orderId").asText())
+                .containsOnlyOnce(shipped)
                 .doesNotContain(refunded);
-        assertInConsole(system, order.apply("K-1").path("orderId").asText());
     }
 
     private static void assertInConsole(PaymentSystem system, String shippedOrder) {

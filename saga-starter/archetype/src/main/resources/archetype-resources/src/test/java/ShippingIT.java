@@ -2,10 +2,13 @@ package ${package};
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.events.*;
 import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.inbox.Delivery;
+import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.testkit.Crashes;
 import dev.paysaga.testkit.KafkaBroker;
 import dev.paysaga.testkit.PostgresDatabase;
@@ -14,10 +17,12 @@ import dev.paysaga.testkit.Records;
 import dev.paysaga.testkit.TestServers;
 import dev.paysaga.wire.ConfluentWire;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -26,6 +31,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -49,7 +57,7 @@ class ShippingIT {
     void a_crash_at_any_step_leaves_one_parcel() {
         UUID order = id();
         Crashes.atEachStep(
-                this::start,
+                () -> carrier.requests.isEmpty() ? start() : startAsIfCaughtUp(),
                 service -> publish(paid(order).build()),
                 service -> !keys(Dispatch.TOPIC, "OrderShipped").isEmpty() || !shipped().isEmpty(),
                 service -> {
@@ -60,9 +68,11 @@ class ShippingIT {
     }
 
     @Test
-    void of_the_history_it_ships_only_what_is_paid_and_neither_refunded_nor_at_risk() {
+    void of_a_backlog_it_ships_only_what_was_paid_since_its_first_start_and_is_neither_refunded_nor_at_risk() {
         UUID good = id(), unshippable = id(), refunded = id(), refunding = id(), inDashboard = id(), risky = id(), approved = id();
-        UUID partlyRefunded = id(), refundFailed = id(), rejected = id();
+        UUID partlyRefunded = id(), refundFailed = id(), rejected = id(), earlier = id();
+        publish(paid(earlier).build());
+        start().close();
         publish(
                 paid(refunded).build(),
                 paid(refunding).build(),
@@ -105,20 +115,131 @@ class ShippingIT {
         carrier.unavailableFor.set(5);
         carrier.refused.add(refused.toString());
         carrier.unanswered.add(unanswered.toString());
-        publish(paid(first).build(), paid(refused).build(), paid(unanswered).build(), paid(last).build());
 
         try (var service = start()) {
+            publish(paid(first).build(), paid(refused).build(), paid(unanswered).build(), paid(last).build());
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertThat(shipped()).containsExactlyInAnyOrder(first, last);
                 assertThat(reported("Unknown address")).containsExactly(refused);
                 assertThat(reported("did not respond")).containsExactly(unanswered);
             });
             assertThat(carrier.parcels).hasSize(2);
+            assertThat(carrier.requests.subList(5, carrier.requests.size())).as("after the outage: 1 + 3 + 3 + 1").hasSize(8);
+
+            carrier.refused.clear();
+            carrier.unanswered.clear();
+            service.getBean(ParkedEvents.class).redriveAll("operator");
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(shipped()).hasSize(4));
         }
     }
 
+    @Test
+    void a_refund_holds_back_the_orders_behind_a_slow_booking_and_recalls_its_parcel() {
+        List<UUID> orders = Stream.generate(ShippingIT::id).limit(30).toList();
+        carrier.seconds = 3;
+
+        try (var service = start()) {
+            publish(orders.stream().map(order -> paid(order).build()).toArray(SpecificRecord[]::new));
+            await().atMost(PATIENCE).until(() -> !carrier.requests.isEmpty());
+            publish(orders.stream().map(order -> refunded(order, 600)).toArray(SpecificRecord[]::new));
+            List<UUID> tooLate = carrier.requests.stream().map(UUID::fromString).toList();
+
+            await().atMost(PATIENCE)
+                    .failFast(() -> assertThat(carrier.requests).as("bookings after the refund").hasSameSizeAs(tooLate))
+                    .untilAsserted(() -> {
+                        assertThat(jdbc.queryForList("select from shipments where waiting or not held_back")).isEmpty();
+                        assertThat(reported("Stop the parcel")).containsExactlyInAnyOrderElementsOf(tooLate);
+                    });
+            assertThat(shipped()).containsExactlyInAnyOrderElementsOf(tooLate).hasSizeLessThan(orders.size());
+        }
+    }
+
+    @Test
+    void a_refund_or_review_just_after_the_booking_is_reported_once_and_a_later_return_is_not() {
+        UUID returned = id(), refunded = id(), reviewed = id();
+
+        try (var service = start()) {
+            publish(paid(returned).build(), paid(refunded).build(), paid(reviewed).build());
+            await().atMost(PATIENCE).until(() -> shipped().size() == 3);
+            publish(Instant.now().plus(Duration.ofHours(1)), refunded(returned, 600));
+            publish(refunded(refunded, 300), refunded(refunded, 600),
+                    new OrderReviewed(reviewed, "acme", "T-1", "prv_1", "OPEN", null, 1, true, null, null));
+
+            await().atMost(PATIENCE).untilAsserted(() ->
+                    assertThat(reported("Stop the parcel")).containsExactlyInAnyOrder(refunded, reviewed));
+            assertThat(keys(Dispatch.TOPIC, "RecallDue")).containsExactlyInAnyOrder(refunded.toString(), reviewed.toString());
+        }
+    }
+
+    @Test
+    void an_order_that_is_refunded_during_an_outage_is_not_shipped_after_a_restart() {
+        UUID order = id();
+        carrier.unavailableFor.set(Integer.MAX_VALUE);
+        try (var service = start()) {
+            publish(paid(order).build());
+            await().atMost(PATIENCE).until(() -> !carrier.requests.isEmpty());
+        }
+        // Each fetch gets one batch, so the refund is read after the ShipmentDue that was left.
+        properties.put("spring.kafka.consumer.properties.max.partition.fetch.bytes", 1);
+        Stream.of(id(), id(), id(), order).forEach(each -> publish(refunded(each, 600)));
+        carrier.unavailableFor.set(0);
+
+        try (var service = start()) {
+            await().atMost(PATIENCE)
+                    .failFast(() -> assertThat(carrier.parcels).isEmpty())
+                    .untilAsserted(() -> assertThat(reported("Held back")).containsExactly(order));
+        }
+    }
+
+    @Test
+    void a_long_outage_parks_nothing_and_shows_in_health() {
+        UUID order = id();
+        carrier.unavailableFor.set(Integer.MAX_VALUE);
+
+        try (var service = start()) {
+            var health = service.getBean("overdueOrders", HealthIndicator.class);
+            publish(paid(order).build());
+            await().atMost(PATIENCE).until(() -> carrier.requests.size() > 3);
+            assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+
+            jdbc.update("update shipments set changed_at = now() - interval '6 min'");
+            await().atMost(PATIENCE).untilAsserted(() ->
+                    assertThat(health.health()).isEqualTo(Health.down().withDetail("orders", List.of(order)).build()));
+            assertThat(workOrders()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_call_that_always_outlasts_its_transaction_is_parked() {
+        UUID order = id();
+        carrier.seconds = 4;
+        // The lease also limits an idle transaction. The pauses stand in for calls of half a minute, which would age the event as much.
+        properties.putAll(Map.of("saga.idempotency.lease", "2s", "saga.handlers.back-off", "30s"));
+
+        try (var service = start()) {
+            publish(paid(order).build());
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(reported("outlasted")).containsExactly(order));
+        }
+    }
+
+    @Test
+    void it_does_not_start_without_a_carrier() {
+        assertThatThrownBy(() -> application().run().close()).rootCause().hasMessageContaining("Set CARRIER_URL");
+    }
+
+    private SpringApplicationBuilder application() {
+        return new SpringApplicationBuilder(ShippingApplication.class).properties(properties);
+    }
+
     private ConfigurableApplicationContext start() {
-        return new SpringApplicationBuilder(ShippingApplication.class).properties(properties).run("--carrier.url=" + carrier.url());
+        return application().run("--carrier.url=" + carrier.url());
+    }
+
+    /** With the real Delivery, each restart postpones the booking. Its new event would be one more step to crash at, without end. */
+    private ConfigurableApplicationContext startAsIfCaughtUp() {
+        Delivery caughtUp = () -> Delivery.State.NOT_WATCHED;
+        return application().initializers(context -> context.getBeanFactory().registerSingleton("delivery", caughtUp))
+                .run("--carrier.url=" + carrier.url());
     }
 
     private List<UUID> shipped() {
@@ -162,8 +283,12 @@ class ShippingIT {
                 .setPayerBalance(new PayerBalance(600L, amount, 0L)).build();
     }
 
-    /** As order-service does. */
     private void publish(SpecificRecord... events) {
+        publish(Instant.now(), events);
+    }
+
+    /** As order-service does. */
+    private void publish(Instant time, SpecificRecord... events) {
         kafka.createTopics(List.of(Topics.ORDER_EVENTS, Topics.ORDER_COMPENSATIONS, Topics.ORDER_REQUESTS, Dispatch.TOPIC), 1);
         var records = new Records(ConfluentWire.of((String) properties.get("saga.schema-registry-url")), new PaymentSaga());
         Map<String, Object> settings = Map.of("bootstrap.servers", kafka.bootstrapServers());
@@ -171,6 +296,7 @@ class ShippingIT {
             for (SpecificRecord event : events) {
                 var record = records.of(id(), event);
                 record.headers().add("ce_type", event.getSchema().getName().getBytes(UTF_8));
+                record.headers().add("ce_time", time.toString().getBytes(UTF_8));
                 producer.send(new ProducerRecord<>(record.topic(), null, record.key(), record.value(), record.headers()));
             }
         }
