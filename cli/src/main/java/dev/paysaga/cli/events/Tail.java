@@ -6,6 +6,8 @@ import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
 import dev.paysaga.wire.UndecodableEvent;
+import dev.paysaga.wire.internal.BoundedPolls;
+import dev.paysaga.wire.internal.RecordSizes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +36,7 @@ public final class Tail implements AutoCloseable {
 
     private final JsonEvents json = new JsonEvents(new PaymentSaga());
     private final ConfluentWire wire;
-    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
 
     /**
      * Starts at the end of the topics.
@@ -44,25 +46,26 @@ public final class Tail implements AutoCloseable {
      */
     public Tail(ConfluentWire wire, String bootstrapServers, Collection<String> topics, boolean fromBeginning) {
         this.wire = wire;
-        this.consumer = new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrapServers,
-                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                        false,
-                        // After Kafka has deleted records, continue with the remaining ones.
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "earliest",
-                        ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-                        false,
-                        ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                        IsolationLevel.READ_COMMITTED.toString(),
-                        ConsumerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG,
-                        200,
-                        ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                        10_000),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        Map<String, Object> settings = Map.of(
+                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                bootstrapServers,
+                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+                false,
+                // After Kafka has deleted records, continue with the remaining ones.
+                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                "earliest",
+                ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
+                false,
+                ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+                IsolationLevel.READ_COMMITTED.toString(),
+                ConsumerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG,
+                200,
+                ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                10_000,
+                ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
+                4 * RecordSizes.LARGEST);
+        this.consumer = BoundedPolls.of(
+                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()), settings);
         Collection<String> present = consumer.listTopics().keySet();
         for (String topic : topics) {
             if (!present.contains(topic)) {
@@ -165,9 +168,9 @@ public final class Tail implements AutoCloseable {
 
     private Seen seen(ConsumerRecord<byte[], byte[]> record) {
         SpecificRecord event = null;
-        String problem = null;
+        String problem = header(record, RecordSizes.TOO_LARGE_HEADER);
         try {
-            event = decode(record.topic(), record.value());
+            event = problem == null ? decode(record.topic(), record.value()) : null;
         } catch (UndecodableEvent | WrongEvent e) {
             problem = e.getMessage();
         }

@@ -3,6 +3,7 @@ package dev.paysaga.console.recording;
 import dev.paysaga.console.shared.GuestProperties;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.reconciliation.PublishedEvent;
+import dev.paysaga.wire.internal.BoundedPolls;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,9 +61,10 @@ class GuestRecorder {
                 .map(PublishedEvent::of)
                 .filter(Objects::nonNull)
                 .toList()));
-        var container = new KafkaMessageListenerContainer<>(
-                new DefaultKafkaConsumerFactory<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()),
-                properties);
+        var bounded =
+                new DefaultKafkaConsumerFactory<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        bounded.addPostProcessor(consumer -> BoundedPolls.of(consumer, settings));
+        var container = new KafkaMessageListenerContainer<>(bounded, properties);
         container.setCommonErrorHandler(
                 new DefaultErrorHandler(new FixedBackOff(RETRY.toMillis(), FixedBackOff.UNLIMITED_ATTEMPTS)));
         return container;

@@ -3,6 +3,7 @@ package dev.paysaga.console.recording;
 import dev.paysaga.saga.inbox.kafka.IdlePartitions;
 import dev.paysaga.saga.inbox.kafka.RecordingConsumers;
 import dev.paysaga.saga.recovery.TopicReader;
+import dev.paysaga.wire.internal.RecordSizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -107,7 +108,8 @@ public class Recorders {
         properties.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
         idle.computeIfAbsent(group, any -> new IdlePartitions()).watch(properties, poll -> {
             action.onMessage(otherSenders.screen(poll));
-            if (poll.size() < MAX_POLL_RECORDS) {
+            if (poll.size() < MAX_POLL_RECORDS
+                    && poll.stream().mapToLong(RecordSizes::of).sum() < RecordSizes.LARGEST) {
                 LockSupport.parkNanos(BETWEEN_POLLS.toNanos());
             }
         });

@@ -160,6 +160,10 @@ final class WorkOrderService {
                         order,
                         "EVENT_NOT_PARKED",
                         "Its event is no longer parked. Use WRITE_OFF once the cause is resolved."));
+        if (event.cause() != null) {
+            parked.redriveAlike(event, actor);
+            return;
+        }
         ParkedEvents.Release release = parked.redrive(event.id(), actor);
         if (release.outcome() == ParkedEvents.Outcome.NOT_FIRST) {
             throw refused(

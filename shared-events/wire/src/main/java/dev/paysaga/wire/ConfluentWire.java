@@ -1,5 +1,6 @@
 package dev.paysaga.wire;
 
+import dev.paysaga.wire.UndecodableEvent.Fault;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchemaProvider;
 import io.confluent.kafka.schemaregistry.client.CachedSchemaRegistryClient;
@@ -159,15 +160,19 @@ public final class ConfluentWire {
      */
     public SpecificRecord decode(byte @Nullable [] value, @Nullable String type) {
         if (value == null) {
-            throw new UndecodableEvent("a record without a value is no event");
+            throw new UndecodableEvent(Fault.NOT_AVRO, "a record without a value is no event");
         }
         if (value.length < PREFIX_LENGTH) {
-            throw new UndecodableEvent(value.length + " bytes are too short for an event: it starts with "
-                    + PREFIX_LENGTH + " bytes of magic byte and schema id");
+            throw new UndecodableEvent(
+                    Fault.NOT_AVRO,
+                    value.length + " bytes are too short for an event: it starts with " + PREFIX_LENGTH
+                            + " bytes of magic byte and schema id");
         }
         if (value[0] != MAGIC) {
-            throw new UndecodableEvent("an event starts with the byte 0, this record with " + value[0]
-                    + (value[0] == '{' ? ": it is JSON, not Avro" : ""));
+            throw new UndecodableEvent(
+                    Fault.NOT_AVRO,
+                    "an event starts with the byte 0, this record with " + value[0]
+                            + (value[0] == '{' ? ": it is JSON, not Avro" : ""));
         }
         return readers.read(ByteBuffer.wrap(value).getInt(1), value, type, guard);
     }

@@ -1,5 +1,6 @@
 package dev.paysaga.wire;
 
+import dev.paysaga.wire.UndecodableEvent.Fault;
 import java.io.IOException;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
@@ -41,13 +42,15 @@ final class EventReader {
     /** @param type the name that the event must have; null for any */
     SpecificRecord read(byte[] value, @Nullable String type) {
         if (type != null && !type.equalsIgnoreCase(writersSchema.getName())) {
-            throw new UndecodableEvent("the header " + CloudEventHeaders.TYPE + " names " + type + ", but schema id "
-                    + schemaId + " means " + writersSchema.getFullName()
-                    + ": check the producer, and whether the schema registry has lost its schemas");
+            throw new UndecodableEvent(
+                    Fault.OTHER_TYPE,
+                    "the header " + CloudEventHeaders.TYPE + " names " + type + ", but schema id "
+                            + schemaId + " means " + writersSchema.getFullName()
+                            + ": check the producer, and whether the schema registry has lost its schemas");
         }
         if (reader == null) {
             String name = writersSchema.getFullName();
-            throw new UndecodableEvent(name + " is no class of events here", null, name);
+            throw new UndecodableEvent(Fault.UNKNOWN_TYPE, name + " is no class of events here", null, name);
         }
         BinaryDecoder decoder = DecoderFactory.get()
                 .binaryDecoder(
@@ -60,10 +63,13 @@ final class EventReader {
             readToTheEnd = decoder.isEnd();
         } catch (IOException | RuntimeException e) {
             throw new UndecodableEvent(
-                    "the bytes are no " + writersSchema.getFullName() + " of schema id " + schemaId + ": " + e, e);
+                    Fault.MALFORMED,
+                    "the bytes are no " + writersSchema.getFullName() + " of schema id " + schemaId + ": " + e,
+                    e);
         }
         if (!readToTheEnd) {
             throw new UndecodableEvent(
+                    Fault.MALFORMED,
                     "bytes are left over behind a " + writersSchema.getFullName() + " of schema id " + schemaId);
         }
         return event;
@@ -71,7 +77,8 @@ final class EventReader {
 
     private static @Nullable Schema readersSchema(Schema writersSchema) {
         if (writersSchema.getType() != Schema.Type.RECORD) {
-            throw new UndecodableEvent("an event is a record, but schema " + writersSchema + " is none");
+            throw new UndecodableEvent(
+                    Fault.UNKNOWN_SCHEMA, "an event is a record, but schema " + writersSchema + " is none");
         }
         try {
             Class<?> type = SpecificData.get().getClass(writersSchema);
@@ -79,7 +86,8 @@ final class EventReader {
                 return SpecificData.get().getSchema(type);
             }
         } catch (SecurityException | AvroRuntimeException e) {
-            throw new UndecodableEvent(writersSchema.getFullName() + " is no class of events here", e);
+            throw new UndecodableEvent(
+                    Fault.UNKNOWN_TYPE, writersSchema.getFullName() + " is no class of events here", e);
         }
         return null;
     }

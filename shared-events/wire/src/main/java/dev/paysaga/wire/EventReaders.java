@@ -1,5 +1,6 @@
 package dev.paysaga.wire;
 
+import dev.paysaga.wire.UndecodableEvent.Fault;
 import io.confluent.kafka.schemaregistry.ParsedSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
 import io.confluent.kafka.schemaregistry.client.SchemaRegistryClient;
@@ -111,20 +112,22 @@ final class EventReaders {
             schema = registry.getSchemaById(schemaId);
         } catch (RestClientException e) {
             if (RegistryApi.isNotFound(e)) {
-                throw new UndecodableEvent("the schema registry knows no schema with id " + schemaId, e);
+                throw new UndecodableEvent(
+                        Fault.UNKNOWN_SCHEMA, "the schema registry knows no schema with id " + schemaId, e);
             }
             throw new RegistryUnavailable(
                     "the schema registry did not return schema id " + schemaId + RegistryApi.status(e), e);
         } catch (IOException e) {
             if (isAboutTheSchemaItself(e)) {
-                throw new UndecodableEvent("schema id " + schemaId + " is no Avro schema", e);
+                throw new UndecodableEvent(Fault.UNKNOWN_SCHEMA, "schema id " + schemaId + " is no Avro schema", e);
             }
             throw new RegistryUnavailable("the schema registry cannot be reached for schema id " + schemaId, e);
         }
         if (schema instanceof AvroSchema avro) {
             return avro.rawSchema();
         }
-        throw new UndecodableEvent("schema id " + schemaId + " is no Avro schema but " + schema.schemaType());
+        throw new UndecodableEvent(
+                Fault.UNKNOWN_SCHEMA, "schema id " + schemaId + " is no Avro schema but " + schema.schemaType());
     }
 
     /** Confluent's client throws a plain IOException with this message only for a schema that it cannot parse. */

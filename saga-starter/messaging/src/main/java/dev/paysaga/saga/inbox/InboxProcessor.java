@@ -19,6 +19,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -220,11 +221,11 @@ public final class InboxProcessor implements Reprocessor {
     public void reprocess(ParkedEvent parked) {
         InboxRecord event = reader.read(parked);
         if (event.undecodable() != null) {
-            throw new StillUndecodable(event.undecodable());
+            throw new StillUndecodable(event.undecodable(), event.cause());
         }
         if (event.body() instanceof JsonEvent unknown && reader.methodsFor(event) == null) {
             // It was parked for a later release of the service, so a redrive must not drop it.
-            throw new StillUndecodable(unknown.type() + " is no event of " + event.topic() + " here");
+            throw new StillUndecodable(unknown.type() + " is no event of " + event.topic() + " here", parked.cause());
         }
         if (concerns(event.received().body())) {
             EventBatch<?> batch = newBatch.apply(Map.of());
@@ -261,6 +262,11 @@ public final class InboxProcessor implements Reprocessor {
         return failure instanceof StillUndecodable
                 ? String.valueOf(failure.getMessage())
                 : FailureClassifier.reason(failure);
+    }
+
+    @Override
+    public @Nullable String cause(RuntimeException failure) {
+        return failure instanceof StillUndecodable still ? still.shared : null;
     }
 
     /**
@@ -342,8 +348,11 @@ public final class InboxProcessor implements Reprocessor {
 
         private static final long serialVersionUID = 1;
 
-        StillUndecodable(String message) {
+        final @Nullable String shared;
+
+        StillUndecodable(String message, @Nullable String shared) {
             super(message, null, false, false);
+            this.shared = shared;
         }
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers all headers; collected only for an event that is parked
  * @param body the event; null if it cannot be decoded
  * @param undecodable why it cannot be decoded; null if it can
+ * @param cause its {@link ParkedEvent#cause()}; null if it can be decoded
  */
 record InboxRecord(
         Identity identity,
@@ -32,6 +33,7 @@ record InboxRecord(
         byte @Nullable [] payload,
         @Nullable SpecificRecord body,
         @Nullable String undecodable,
+        @Nullable String cause,
         @Nullable String traceparent,
         @Nullable String source,
         @Nullable UUID causationId,
@@ -81,6 +83,8 @@ record InboxRecord(
                 StorableText.of(reason),
                 status,
                 null,
-                null);
+                null,
+                null,
+                cause);
     }
 }

@@ -96,7 +96,7 @@ final class RecordReader {
         String trace = header.apply(CloudEventHeaders.TRACEPARENT);
         String traceparent = trace != null && TRACEPARENT.matcher(trace).matches() ? trace : null;
         ValueDecoder.Result value = values.decode(topic, header, payload);
-        if (value instanceof ValueDecoder.Unusable(String reason, boolean blocksKey)) {
+        if (value instanceof ValueDecoder.Unusable(String cause, String reason, boolean blocksKey)) {
             return new InboxRecord(
                     Identity.of(null, placeId),
                     parkedId,
@@ -108,6 +108,7 @@ final class RecordReader {
                     payload,
                     null,
                     blocksKey || key.isEmpty() ? reason : reason + " (key " + key + ")",
+                    cause,
                     traceparent,
                     null,
                     null,
@@ -128,6 +129,7 @@ final class RecordReader {
                 headers,
                 payload,
                 body,
+                null,
                 null,
                 traceparent,
                 source,

@@ -7,6 +7,7 @@ import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventCatalog;
 import dev.paysaga.wire.RegistryUnavailable;
 import dev.paysaga.wire.UndecodableEvent;
+import dev.paysaga.wire.internal.RecordSizes;
 import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,11 @@ final class ValueDecoder {
 
     record Event(SpecificRecord body) implements Result {}
 
-    /** @param blocksKey whether later records of its key must wait behind it */
-    record Unusable(String reason, boolean blocksKey) implements Result {}
+    /**
+     * @param cause the same for all records that one decision should cover, so it quotes nothing from the record
+     * @param blocksKey whether later records of its key must wait behind it
+     */
+    record Unusable(String cause, String reason, boolean blocksKey) implements Result {}
 
     private final ConfluentWire wire;
     private final KnownTypes types;
@@ -57,7 +61,14 @@ final class ValueDecoder {
         String source = header.apply(CloudEventHeaders.SOURCE);
         String type = types.eventNamed(header.apply(CloudEventHeaders.TYPE), topic);
         if (senders.check(topic, source) == Senders.Verdict.REFUSED) {
-            return new Unusable(senders.explain(topic, source, requireNonNullElse(type, "")), false);
+            return new Unusable(
+                    "they are from another sender",
+                    senders.explain(topic, source, requireNonNullElse(type, "")),
+                    false);
+        }
+        if (header.apply(RecordSizes.TOO_LARGE_HEADER) instanceof String original) {
+            boolean request = plain != null && plain.topics().contains(topic);
+            return new Unusable("they are too large", original + ". Only its beginning is stored", !request);
         }
         Result result = content(topic, type, header, value);
         if (!(result instanceof Unusable unusable)) {
@@ -67,7 +78,7 @@ final class ValueDecoder {
                 ? unusable.reason()
                 : "the header " + SCHEMA_ID_HEADER + " is not supported: the producer must write the schema id into the"
                         + " value's five-byte prefix. Read without that header: " + unusable.reason();
-        return new Unusable(reason, unusable.blocksKey());
+        return new Unusable(unusable.cause(), reason, unusable.blocksKey());
     }
 
     /** @param type the catalog's event that the record's header names; null if it names none */
@@ -77,7 +88,11 @@ final class ValueDecoder {
             try {
                 return new Event(methods.decode(topic, header, value));
             } catch (JsonEvent.Invalid e) {
-                return new Unusable(String.valueOf(e.getMessage()), true);
+                // Only a type that has a handler is decoded, so a producer cannot make up causes.
+                String named = header.apply(CloudEventHeaders.TYPE);
+                String cause =
+                        named == null || named.isBlank() ? "they have no header ce_type" : "they are no valid " + named;
+                return new Unusable(cause, String.valueOf(e.getMessage()), true);
             }
         }
         if (plain != null
@@ -89,11 +104,11 @@ final class ValueDecoder {
                 return new Event(plain.decode(topic, type, value));
             } catch (IllegalArgumentException e) {
                 // The corrected record must not wait behind it.
-                return new Unusable(String.valueOf(e.getMessage()), false);
+                return new Unusable("they are neither Avro nor a valid request", String.valueOf(e.getMessage()), false);
             }
         }
         if (plain != null && plain.topics().contains(topic) && (value == null || value.length == 0)) {
-            return new Unusable("a record without a value is no event", false);
+            return new Unusable("they have no value", "a record without a value is no event", false);
         }
         return avro(topic, type, value);
     }
@@ -107,14 +122,17 @@ final class ValueDecoder {
             }
             return ignoresUnknown
                     ? ignored(name)
-                    : new Unusable(name + " does not belong into the topic " + topic, true);
+                    : new Unusable(
+                            "their type belongs into another topic",
+                            name + " does not belong into the topic " + topic,
+                            true);
         } catch (UndecodableEvent e) {
             boolean unhandled =
                     type != null && methodsFor(topic) instanceof HandlerMethods own && !own.handles(topic, type);
             String unwanted = unhandled ? type : e.unknownType().orElse(null);
             return ignoresUnknown && unwanted != null
                     ? ignored(unwanted)
-                    : new Unusable(String.valueOf(e.getMessage()), true);
+                    : new Unusable(e.fault().description(), String.valueOf(e.getMessage()), true);
         }
     }
 

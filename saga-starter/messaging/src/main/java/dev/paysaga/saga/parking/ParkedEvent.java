@@ -1,5 +1,7 @@
 package dev.paysaga.saga.parking;
 
+import dev.paysaga.saga.EventIds;
+import dev.paysaga.saga.StorableText;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
@@ -16,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param key of the record; empty if it had none, and shortened if it was too long for an index
  * @param eventId its id in the inbox: its own, or one derived from topic, partition and offset if it cannot be decoded
  * @param eventType its full record name; null if it cannot be decoded and has no header with its type
- * @param payload the record's value; null for a tombstone
- * @param headers the record's headers; values that are no text are given as {@code base64:…}
+ * @param payload the record's value; null for a tombstone, and in lists
+ * @param headers the record's headers; values that are no text are given as {@code base64:…}. Empty in lists
  * @param reason why it could not be processed
  * @param status its state
  * @param parkedAt by the database's clock; null until stored
  * @param closedAt by the database's clock; null while it waits
  * @param closedBy who redrove or skipped it: a token's subject, or the service; null while it waits, or if not recorded
+ * @param cause what it has in common with other unreadable records. Those of one topic and cause share a work order. Null if it has a
+ *     work order of its own
  */
 public record ParkedEvent(
         UUID id,
@@ -39,7 +43,13 @@ public record ParkedEvent(
         Status status,
         @Nullable Instant parkedAt,
         @Nullable Instant closedAt,
-        @Nullable String closedBy) {
+        @Nullable String closedBy,
+        @Nullable String cause) {
+
+    /** In characters. Types and reasons quote the record, and lists, work orders and logs repeat them. */
+    static final int LONGEST_TYPE = 200;
+
+    static final int LONGEST_REASON = 2_000;
 
     /** The state of a parked event. */
     public enum Status {
@@ -60,27 +70,18 @@ public record ParkedEvent(
 
     public ParkedEvent {
         headers = Map.copyOf(headers);
+        eventType = eventType == null ? null : shorten(eventType, LONGEST_TYPE);
+        reason = shorten(reason, LONGEST_REASON);
     }
 
-    /** An event without {@link #closedBy}. */
-    public ParkedEvent(
-            UUID id,
-            String consumer,
-            String topic,
-            int partition,
-            long offset,
-            String key,
-            UUID eventId,
-            @Nullable String eventType,
-            byte @Nullable [] payload,
-            Map<String, String> headers,
-            String reason,
-            Status status,
-            @Nullable Instant parkedAt,
-            @Nullable Instant closedAt) {
-        this(
-                id, consumer, topic, partition, offset, key, eventId, eventType, payload, headers, reason, status,
-                parkedAt, closedAt, null);
+    static String shorten(String text, int longest) {
+        return text.length() <= longest ? text : StorableText.of(text.substring(0, longest - 1)) + "…";
+    }
+
+    /** The aggregate id of the work orders about its cause; null without a cause. */
+    @Nullable
+    UUID causeId() {
+        return cause == null ? null : EventIds.named(0, String.join("/", consumer, topic, cause));
     }
 
     /** Records without a key have no order, so none of them waits behind another. */
@@ -93,10 +94,10 @@ public record ParkedEvent(
         return topic + "/" + partition + "@" + offset;
     }
 
-    ParkedEvent because(String newReason) {
+    ParkedEvent because(String newReason, @Nullable String newCause) {
         return new ParkedEvent(
                 id, consumer, topic, partition, offset, key, eventId, eventType, payload, headers, newReason, status,
-                parkedAt, closedAt, closedBy);
+                parkedAt, closedAt, closedBy, newCause);
     }
 
     /** Without payload and headers, which must not be logged. */

@@ -10,6 +10,7 @@ import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.wire.CloudEventHeaders;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -18,7 +19,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
@@ -30,13 +33,37 @@ final class ParkedEventTable {
      * a query for the old head alone would find none. The rows are sorted, so that a concurrent redrive cannot deadlock.
      */
     private static final String LOCK_WAITING = """
-            select p.topic, p.key
-            from unnest(?::text[], ?::text[]) q(topic, key)
-            join parked_events p on p.consumer = ? and p.topic = q.topic and p.key = q.key
-            where p.closed_at is null
-            order by p.topic, p.key, p."offset"
-            for share of p
+            select distinct topic, key
+            from (select p.topic, p.key
+                  from unnest(?::text[], ?::text[]) q(topic, key)
+                  join parked_events p on p.consumer = ? and p.topic = q.topic and p.key = q.key
+                  where p.closed_at is null
+                  order by p.topic, p.key, p."offset"
+                  for share of p) as locked
             """;
+
+    /** Without payload and headers. Type and reason of rows from earlier releases can have any length. */
+    private static final String SUMMARY = """
+            select id, consumer, topic, partition, "offset", key, event_id, left(event_type, %d) as event_type,
+                   null::bytea as payload, '{}' as headers, left(reason, %d) as reason, status, parked_at, closed_at, closed_by, cause
+            from parked_events p
+            """.formatted(ParkedEvent.LONGEST_TYPE, ParkedEvent.LONGEST_REASON);
+
+    private static final String FILTER = """
+            where p.consumer = ? and (?::text is null or p.status = ?)
+              and (?::text is null or p.topic = ?) and (?::text is null or p.key = ?)
+            """;
+
+    /** Continues behind the row with an id, if there is one. */
+    private static final String PAGE = """
+              and (?::uuid is null
+                   or (p.parked_at, p."offset", p.id) > (select a.parked_at, a."offset", a.id from parked_events a where a.id = ?))
+            order by p.parked_at, p."offset", p.id
+            limit ?
+            """;
+
+    /** So many rows are read or changed at once. */
+    static final int CHUNK = 1_000;
 
     /**
      * A closed event can come again when the inbox has deleted its id, and fail again. Its old row is deleted first. An upsert
@@ -52,7 +79,7 @@ final class ParkedEventTable {
     private static final BatchStatement<ParkedEvent> INSERT = new BatchStatement<ParkedEvent>("""
             insert into parked_events (consumer, {columns})
             select ?, e.id, e.topic, e.partition, e."offset", e.key, e.event_id, e.event_type, e.payload, e.headers::jsonb,
-                   e.reason, e.status
+                   e.reason, e.status, e.cause, e.cause_id
             from unnest({arrays}) e({columns})
             on conflict do nothing
             returning id
@@ -67,7 +94,9 @@ final class ParkedEventTable {
             .bytea("payload", ParkedEvent::payload)
             .text("headers", event -> HeadersJson.write(event.headers()))
             .text("reason", ParkedEvent::reason)
-            .text("status", event -> event.status().name());
+            .text("status", event -> event.status().name())
+            .text("cause", ParkedEvent::cause)
+            .uuid("cause_id", ParkedEvent::causeId);
 
     private final JdbcOperations jdbc;
     private final String consumer;
@@ -94,8 +123,7 @@ final class ParkedEventTable {
                 column(events, Integer[]::new, ParkedEvent::partition),
                 column(events, Long[]::new, ParkedEvent::offset),
                 consumer);
-        return new HashSet<>(jdbc.query(
-                INSERT.sql(), (row, n) -> row.getObject(1, UUID.class), INSERT.parameters(events, consumer)));
+        return new HashSet<>(jdbc.query(INSERT.sql(), ParkedEventTable::id, INSERT.parameters(events, consumer)));
     }
 
     int count(Collection<UUID> ids) {
@@ -119,28 +147,138 @@ final class ParkedEventTable {
                 .findFirst();
     }
 
-    /** The first events of all queues, oldest first. */
-    List<UUID> heads() {
-        return jdbc.query("""
-                select id from parked_events where consumer = ? and status = ? and closed_at is null
-                order by parked_at, "offset", id
-                """, (row, n) -> row.getObject(1, UUID.class), consumer, Status.PARKED.name());
+    Optional<ParkedEvent> findSummary(UUID id) {
+        return jdbc.query(SUMMARY + "where id = ?", ParkedEventTable::read, id).stream()
+                .findFirst();
+    }
+
+    /**
+     * The first events of the queues that are parked now, oldest first. They are read as the stream advances.
+     *
+     * @param cause only those with this {@link ParkedEvent#causeId()}; null for all
+     */
+    Stream<UUID> heads(@Nullable UUID cause) {
+        return headChunks("(?::uuid is null or p.cause_id = ?)", cause, cause).flatMap(List::stream);
+    }
+
+    private Stream<List<UUID>> headChunks(String condition, @Nullable Object... parameters) {
+        Timestamp began = now();
+        Function<@Nullable UUID, List<UUID>> behind = after -> jdbc.query(
+                "select id from parked_events p where " + condition
+                        + " and p.consumer = ? and p.status = ? and p.closed_at is null and p.parked_at <= ?" + PAGE,
+                ParkedEventTable::id,
+                Stream.concat(
+                                Stream.of(parameters),
+                                Stream.of(consumer, Status.PARKED.name(), began, after, after, CHUNK))
+                        .toArray());
+        return Stream.iterate(
+                behind.apply(null),
+                chunk -> !chunk.isEmpty(),
+                chunk -> chunk.size() < CHUNK ? List.of() : behind.apply(chunk.getLast()));
+    }
+
+    Timestamp now() {
+        return Objects.requireNonNull(jdbc.queryForObject("select clock_timestamp()", Timestamp.class));
     }
 
     List<ParkedEvent> list(
             @Nullable Status status, @Nullable String topic, @Nullable String key, @Nullable UUID after, int limit) {
         String only = status == null ? null : status.name();
         return jdbc.query(
-                """
-                select * from parked_events p
-                where p.consumer = ? and (?::text is null or p.status = ?)
-                  and (?::text is null or p.topic = ?) and (?::text is null or p.key = ?)
-                  and (?::uuid is null
-                       or (p.parked_at, p."offset", p.id)
-                        > (select a.parked_at, a."offset", a.id from parked_events a where a.id = ?))
-                order by p.parked_at, p."offset", p.id
-                limit ?
-                """, ParkedEventTable::read, consumer, only, only, topic, topic, key, key, after, after, limit);
+                SUMMARY + FILTER + PAGE,
+                ParkedEventTable::read,
+                consumer,
+                only,
+                only,
+                topic,
+                topic,
+                key,
+                key,
+                after,
+                after,
+                limit);
+    }
+
+    long count(@Nullable Status status, @Nullable String topic, @Nullable String key) {
+        String only = status == null ? null : status.name();
+        return Objects.requireNonNull(jdbc.queryForObject(
+                "select count(*) from parked_events p " + FILTER,
+                Long.class,
+                consumer,
+                only,
+                only,
+                topic,
+                topic,
+                key,
+                key));
+    }
+
+    long countWaiting(UUID cause) {
+        return Objects.requireNonNull(jdbc.queryForObject(
+                "select count(*) from parked_events where cause_id = ? and closed_at is null", Long.class, cause));
+    }
+
+    /** The oldest first events of queues that have this cause, and were parked until this time. */
+    List<UUID> heads(UUID cause, @Nullable Timestamp until, int limit) {
+        return jdbc.query("""
+                select id from parked_events
+                where cause_id = ? and status = ? and closed_at is null and parked_at <= coalesce(?::timestamptz, 'infinity')
+                order by parked_at, "offset", id limit ?
+                """, ParkedEventTable::id, cause, Status.PARKED.name(), until, limit);
+    }
+
+    /**
+     * Skips those of these events that still have this cause, and that no other event waits behind. They become duplicates to the inbox.
+     *
+     * @return the skipped ones
+     */
+    Set<UUID> skipSingle(List<UUID> ids, UUID cause, String actor) {
+        // A separate statement, so that the next one sees the events that a poll has queued meanwhile.
+        List<UUID> locked =
+                jdbc.query("""
+                select id from parked_events where id = any(?::uuid[]) and status = ? and cause_id = ?
+                order by topic, key, "offset" for update
+                """, ParkedEventTable::id, ids.toArray(UUID[]::new), Status.PARKED.name(), cause);
+        return new HashSet<>(
+                jdbc.query("""
+                with skipped as (
+                    update parked_events p set status = ?, closed_at = now(), closed_by = ?
+                    where id = any(?::uuid[])
+                      and (key = '' or not exists (select from parked_events q
+                                                   where q.consumer = p.consumer and q.topic = p.topic and q.key = p.key
+                                                     and q.closed_at is null and q.id <> p.id))
+                    returning id, consumer, event_id, topic),
+                remembered as (
+                    insert into inbox (consumer, event_id, topic)
+                    select consumer, event_id, topic from skipped order by event_id on conflict do nothing)
+                select id from skipped
+                """, ParkedEventTable::id, Status.SKIPPED.name(), actor, locked.toArray(UUID[]::new)));
+    }
+
+    /** Until the transaction ends, no other one opens or closes a work order about these causes. */
+    void lockCauses(Collection<UUID> causes) {
+        jdbc.query("select pg_advisory_xact_lock(cause) from unnest(?::bigint[]) cause", row -> {}, (Object)
+                causes.stream().map(UUID::getLeastSignificantBits).sorted().toArray(Long[]::new));
+    }
+
+    /** Whether records with this cause wait, or were skipped since its work order was opened. */
+    boolean lacksEffects(UUID cause, UUID workOrder) {
+        return Boolean.TRUE.equals(jdbc.queryForObject("""
+                select exists (select from parked_events where cause_id = ? and closed_at is null)
+                    or exists (select from parked_events p join work_orders w on w.id = ?
+                               where p.cause_id = w.aggregate_id and p.status = ? and p.closed_at >= w.opened_at)
+                """, Boolean.class, cause, workOrder, Status.SKIPPED.name()));
+    }
+
+    /** The open work order about a cause. */
+    Optional<UUID> openWorkOrder(UUID cause) {
+        return jdbc
+                .query(
+                        "select id from work_orders where aggregate_id = ? and status = 'OPEN' limit 1",
+                        ParkedEventTable::id,
+                        cause)
+                .stream()
+                .findFirst();
     }
 
     long countBehind(ParkedEvent event) {
@@ -155,7 +293,7 @@ final class ParkedEventTable {
     List<UUID> waitingAbout(UUID aggregateId) {
         return jdbc.query(
                 "select id from parked_events where consumer = ? and (key = ? or id = ?) and closed_at is null",
-                (row, n) -> row.getObject(1, UUID.class),
+                ParkedEventTable::id,
                 consumer,
                 aggregateId.toString(),
                 aggregateId);
@@ -163,17 +301,22 @@ final class ParkedEventTable {
 
     /** First events of queues that have no open work order. In random order, so that one that fails does not block the others. */
     List<UUID> headsWithoutWorkOrder(UnaryOperator<UUID> workOrderId, int limit) {
-        List<UUID> heads = heads();
-        return jdbc.query(
-                """
+        return headChunks(
+                        "not exists (select from work_orders w where w.aggregate_id = p.cause_id and w.status = 'OPEN')")
+                .flatMap(heads -> jdbc
+                        .query(
+                                """
                 select h.id from unnest(?::uuid[], ?::uuid[]) h(id, work_order)
                 where not exists (select from work_orders w where w.id = h.work_order and w.status = 'OPEN')
                 order by random() limit ?
                 """,
-                (row, n) -> row.getObject(1, UUID.class),
-                column(heads, UUID[]::new, head -> head),
-                column(heads, UUID[]::new, workOrderId),
-                limit);
+                                ParkedEventTable::id,
+                                column(heads, UUID[]::new, head -> head),
+                                column(heads, UUID[]::new, workOrderId),
+                                limit)
+                        .stream())
+                .limit(limit)
+                .toList();
     }
 
     long countWaiting() {
@@ -205,7 +348,12 @@ final class ParkedEventTable {
     }
 
     void updateReason(ParkedEvent event) {
-        jdbc.update("update parked_events set reason = ? where id = ?", event.reason(), event.id());
+        jdbc.update(
+                "update parked_events set reason = ?, cause = ?, cause_id = ? where id = ?",
+                event.reason(),
+                event.cause(),
+                event.causeId(),
+                event.id());
     }
 
     /**
@@ -226,7 +374,7 @@ final class ParkedEventTable {
                                     order by "offset" limit 1)
                         returning id
                         """,
-                        (row, n) -> row.getObject(1, UUID.class),
+                        ParkedEventTable::id,
                         Status.PARKED.name(),
                         consumer,
                         head.topic(),
@@ -244,7 +392,7 @@ final class ParkedEventTable {
                  where p.consumer = ? and p.closed_at < now() - make_interval(secs => ?)
                    and not exists (select from work_orders w
                                     where w.status = 'OPEN' and w.kind = ?
-                                      and (w.aggregate_id::text = p.key or w.aggregate_id = p.id))
+                                      and (w.aggregate_id::text = p.key or w.aggregate_id in (p.id, p.cause_id)))
                 """, consumer, retention.toMillis() / 1000.0, workOrderKind);
     }
 
@@ -264,6 +412,11 @@ final class ParkedEventTable {
                 Status.valueOf(row.getString("status")),
                 instant(row.getTimestamp("parked_at")),
                 instant(row.getTimestamp("closed_at")),
-                row.getString("closed_by"));
+                row.getString("closed_by"),
+                row.getString("cause"));
+    }
+
+    private static UUID id(ResultSet row, int n) throws SQLException {
+        return row.getObject(1, UUID.class);
     }
 }

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.support.TransactionOperations;
@@ -30,6 +33,11 @@ public final class ParkedEvents {
 
     /** Queues that one {@link #resume} continues, to limit its time. */
     private static final int RESUMED_AT_ONCE = 100;
+
+    /** After so many records have failed again, {@link #redriveAlike} assumes that their cause persists. */
+    private static final int MOST_FAILED_AGAIN = 100;
+
+    private static final Logger log = LoggerFactory.getLogger(ParkedEvents.class);
 
     private final String consumer;
     private final ParkingLot lot;
@@ -109,12 +117,69 @@ public final class ParkedEvents {
      */
     public Totals redriveAll(String actor) {
         return limited(() -> {
-            long handled = 0;
-            for (UUID head : lot.table().heads()) {
-                handled += redrive.redrive(head, actor).handled();
-            }
+            long handled = lot.table()
+                    .heads(null)
+                    .mapToLong(head -> redrive.redrive(head, actor).handled())
+                    .sum();
             return new Totals(handled, waiting());
         });
+    }
+
+    /**
+     * Redrives the unreadable records with the topic and {@linkplain ParkedEvent#cause() cause} of this one, oldest first. It gives up
+     * after 100 have failed for that cause again.
+     *
+     * @param actor who decided
+     * @return {@code waiting} counts only records with that cause
+     * @throws IllegalArgumentException if the event has no cause
+     * @throws CannotAcquireLockException if too many redrives are in progress; try again in a moment
+     */
+    public Totals redriveAlike(ParkedEvent event, String actor) {
+        UUID cause = requireCause(event);
+        return limited(() -> {
+            var failedAgain = new AtomicInteger();
+            long handled = lot.table()
+                    .heads(cause)
+                    .takeWhile(head -> failedAgain.get() < MOST_FAILED_AGAIN)
+                    .mapToLong(head -> {
+                        Release release = redrive.redrive(head, actor);
+                        if (release.stopped() instanceof ParkedEvent stopped && cause.equals(stopped.causeId())) {
+                            failedAgain.incrementAndGet();
+                        }
+                        return release.handled();
+                    })
+                    .sum();
+            log.info("Redrove {} events of {} like {} on behalf of {}", handled, event.topic(), event.id(), actor);
+            return new Totals(handled, alike(event));
+        });
+    }
+
+    /**
+     * Skips all unreadable records with the topic and {@linkplain ParkedEvent#cause() cause} of this one, as {@link #skip} does. It
+     * leaves those that arrive meanwhile, and those that wait behind an event with another cause.
+     *
+     * @param actor who decided
+     * @return how many were skipped
+     * @throws IllegalArgumentException if the event has no cause
+     * @throws CannotAcquireLockException if too many redrives are in progress; try again in a moment
+     */
+    public long skipAlike(ParkedEvent event, String actor) {
+        UUID cause = requireCause(event);
+        long skipped = limited(() -> redrive.skipAll(cause, actor));
+        log.info("Skipped {} records of {} like {} on behalf of {}", skipped, event.topic(), event.id(), actor);
+        return skipped;
+    }
+
+    /** How many waiting records have the topic and {@linkplain ParkedEvent#cause() cause} of this one; 0 if it has no cause. */
+    public long alike(ParkedEvent event) {
+        return event.causeId() instanceof UUID cause ? lot.table().countWaiting(cause) : 0;
+    }
+
+    private static UUID requireCause(ParkedEvent event) {
+        if (event.causeId() instanceof UUID cause) {
+            return cause;
+        }
+        throw new IllegalArgumentException("Parked event " + event.id() + " shares its cause with no other");
     }
 
     /**
@@ -126,7 +191,13 @@ public final class ParkedEvents {
      * @throws CannotAcquireLockException if too many redrives are in progress; try again in a moment
      */
     public Release skip(UUID id, String actor) {
-        return release(id, parked -> redrive.skip(parked, actor));
+        return release(id, parked -> {
+            Release release = redrive.skip(parked, actor);
+            if (release.outcome() != Outcome.CLOSED_BEFORE) {
+                log.info("Skipped parked event {} on behalf of {}", parked, actor);
+            }
+            return release;
+        });
     }
 
     private Release release(UUID id, Function<UUID, Release> ofHead) {
@@ -166,7 +237,7 @@ public final class ParkedEvents {
     }
 
     /**
-     * Parked events, oldest first.
+     * Parked events, oldest first, without payloads and headers: {@link #find} reads those.
      *
      * @param status only these; null for all
      * @param after the last one of the page before; null for the first page
@@ -177,7 +248,7 @@ public final class ParkedEvents {
     }
 
     /**
-     * Parked events, oldest first.
+     * Parked events, oldest first, without payloads and headers: {@link #find} reads those.
      *
      * @param status only these; null for all
      * @param topic only those of this topic; null for all
@@ -188,6 +259,11 @@ public final class ParkedEvents {
     public List<ParkedEvent> list(
             @Nullable Status status, @Nullable String topic, @Nullable String key, @Nullable UUID after, int limit) {
         return lot.table().list(status, topic, key, after, limit);
+    }
+
+    /** How many events {@link #list(Status, String, String, UUID, int)} has on all its pages. */
+    public long count(@Nullable Status status, @Nullable String topic, @Nullable String key) {
+        return lot.table().count(status, topic, key);
     }
 
     /** How many events wait behind this one. */

@@ -6,9 +6,11 @@ import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrders;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +41,7 @@ public final class ParkingLot {
             String consumer, JdbcOperations jdbc, WorkOrders workOrders, Outbox outbox, ParkingAnnouncer announcer) {
         this.jdbc = jdbc;
         this.table = new ParkedEventTable(jdbc, consumer);
-        this.workOrders = new ParkedEventWorkOrders(consumer, workOrders, outbox, announcer);
+        this.workOrders = new ParkedEventWorkOrders(consumer, table, workOrders, outbox, announcer);
     }
 
     ParkedEventTable table() {
@@ -67,8 +69,8 @@ public final class ParkingLot {
 
     /**
      * Parks these events. One that waits already was delivered again, and stays as it is. Each event that could not be processed
-     * opens a work order: about the aggregate that its key names, or else about the parked event itself. The number of statements
-     * does not depend on the number of events.
+     * opens a work order: about the aggregate that its key names, or else about the parked event itself. Unreadable records share one
+     * for each topic and cause. The number of statements does not depend on the number of events.
      *
      * @return those that did not wait before
      * @throws IllegalStateException if another event with the same topic, partition and offset waits; parking would lose the new one
@@ -96,36 +98,61 @@ public final class ParkingLot {
         }
     }
 
-    /** Logs parked events for the person on call. To be called when the transaction has committed. */
+    /**
+     * Logs parked events for the person on call. To be called when the transaction has committed. Of unreadable records, only the one
+     * that opens a work order is logged.
+     */
     public static void report(List<ParkedEvent> parked) {
+        var queues = new LinkedHashMap<Queue, List<ParkedEvent>>();
         for (ParkedEvent event : parked) {
-            if (event.status() == Status.PARKED) {
-                log.error(
-                        "Parked {} (key {}, {}, event {}) as {}: {}. {}",
-                        event.place(),
-                        event.hasKey() ? event.key() : "none",
-                        event.eventType(),
-                        event.eventId(),
-                        event.id(),
-                        event.reason(),
+            if (event.cause() != null) {
+                log.debug("Parked {} as {}", event.place(), event.id());
+            } else if (event.status() == Status.PARKED) {
+                logParked(
+                        event,
                         event.hasKey()
                                 ? "Later events of its key wait behind it; redrive or skip it."
                                 : "Redrive or skip it.");
             } else {
-                log.warn("Queued {} (key {}) behind a parked event of its key", event.place(), event.key());
+                queues.computeIfAbsent(new Queue(event.topic(), event.key()), queue -> new ArrayList<>())
+                        .add(event);
             }
         }
+        queues.forEach((queue, events) -> log.warn(
+                "Queued {}{} (key {}) behind a parked event of its key",
+                events.getFirst().place(),
+                events.size() == 1 ? "" : " and " + (events.size() - 1) + " more",
+                queue.key()));
+    }
+
+    static void reportCause(ParkedEvent first) {
+        logParked(
+                first,
+                "Further records with this cause share its work order, and are not logged. Redrive or skip them together.");
+    }
+
+    private static void logParked(ParkedEvent event, String advice) {
+        log.error(
+                "Parked {} (key {}, {}, event {}) as {}: {}. {}",
+                event.place(),
+                event.hasKey() ? event.key() : "none",
+                event.eventType(),
+                event.eventId(),
+                event.id(),
+                event.reason(),
+                advice);
     }
 
     /** Whether the record with this {@link ParkedEvent#id()} is parked or queued. */
     public boolean waits(UUID id) {
-        return table.find(id).filter(event -> event.status().waits()).isPresent();
+        return table.findSummary(id).filter(event -> event.status().waits()).isPresent();
     }
 
-    /** The parked event that a work order is about, while it waits. */
+    /** The parked event that a work order is about, while it waits. For a work order about a cause, the oldest one. */
     public Optional<UUID> waitingFor(WorkOrder order) {
         return table.waitingAbout(order.aggregateId()).stream()
                 .filter(event -> workOrders.idFor(event).equals(order.id()))
-                .findFirst();
+                .findFirst()
+                .or(() -> table.heads(order.aggregateId(), null, 1).stream().findFirst());
     }
 }

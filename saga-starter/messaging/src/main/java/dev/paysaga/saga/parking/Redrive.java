@@ -3,13 +3,17 @@ package dev.paysaga.saga.parking;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.parking.ParkedEvents.Outcome;
 import dev.paysaga.saga.parking.ParkedEvents.Release;
+import java.sql.Timestamp;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -69,8 +73,37 @@ final class Redrive {
         if (step.ended != null) {
             return new Release(step.ended, 0, null);
         }
-        log.info("Skipped parked event {} on behalf of {}", id, actor);
         return step.next == null ? new Release(Outcome.DONE, 0, null) : redrive(step.next, actor);
+    }
+
+    /**
+     * Skips the records with this cause that are parked now, and processes the other events behind them.
+     *
+     * @return how many were skipped
+     */
+    long skipAll(UUID cause, String actor) {
+        Timestamp began = table.now();
+        long skipped = 0;
+        while (true) {
+            List<UUID> heads = table.heads(cause, began, ParkedEventTable.CHUNK);
+            if (heads.isEmpty()) {
+                return skipped;
+            }
+            Set<UUID> single =
+                    Objects.requireNonNull(transaction.execute(status -> table.skipSingle(heads, cause, actor)));
+            for (UUID head : heads) {
+                if (single.contains(head)
+                        || hasCause(head, cause) && skip(head, actor).outcome() != Outcome.CLOSED_BEFORE) {
+                    skipped++;
+                }
+            }
+        }
+    }
+
+    private boolean hasCause(UUID id, UUID cause) {
+        return table.findSummary(id)
+                .filter(event -> cause.equals(event.causeId()))
+                .isPresent();
     }
 
     private Step processHead(UUID head, String actor) {
@@ -79,7 +112,7 @@ final class Redrive {
                 return Objects.requireNonNull(transaction.execute(status -> reprocessHead(head, actor)));
             } catch (RuntimeException e) {
                 if (!processor.isTransient(e) || (attempt == TRIES && processor.isConflict(e))) {
-                    return Objects.requireNonNull(transaction.execute(status -> leaveParked(head, e)));
+                    return Objects.requireNonNull(transaction.execute(status -> leaveParked(head, e, actor)));
                 }
                 if (attempt == TRIES) {
                     throw e;
@@ -96,7 +129,8 @@ final class Redrive {
         processor.reprocess(head);
         table.close(head, Status.REDRIVEN, actor);
         workOrders.close(head, actor);
-        log.info("Redrove {} (key {}), parked as {}", head.place(), head.key(), head.id());
+        log.atLevel(head.cause() == null ? Level.INFO : Level.DEBUG)
+                .log("Redrove {} (key {}), parked as {}", head.place(), head.key(), head.id());
         return Step.next(table.promoteNext(head));
     }
 
@@ -121,14 +155,22 @@ final class Redrive {
                 event.topic());
     }
 
-    private Step leaveParked(UUID id, RuntimeException failure) {
+    private Step leaveParked(UUID id, RuntimeException failure, String actor) {
         ParkedEvent head = table.lockHead(id);
         if (head == null) {
             return Step.ended(Outcome.CLOSED_BEFORE);
         }
-        ParkedEvent failed = head.because(processor.reason(failure));
+        boolean hasOwn = workOrders.isOpen(head);
+        ParkedEvent failed = head.because(processor.reason(failure), hasOwn ? null : processor.cause(failure));
         table.updateReason(failed);
-        if (!workOrders.isOpen(failed)) {
+        if (!Objects.equals(head.cause(), failed.cause())) {
+            table.lockCauses(Stream.of(head, failed)
+                    .map(ParkedEvent::causeId)
+                    .filter(Objects::nonNull)
+                    .toList());
+            workOrders.closeCause(head, actor);
+        }
+        if (!hasOwn) {
             workOrders.open(List.of(failed));
         }
         ParkingLot.report(List.of(failed));

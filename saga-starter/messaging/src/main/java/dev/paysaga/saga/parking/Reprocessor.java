@@ -1,6 +1,7 @@
 package dev.paysaga.saga.parking;
 
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Processes parked events again. */
 public interface Reprocessor {
@@ -26,4 +27,8 @@ public interface Reprocessor {
 
     /** Why an event could not be processed, as the reason that is stored with it. */
     String reason(RuntimeException failure);
+
+    /** The {@link ParkedEvent#cause()} of a record that failed in this way; null if it could be read. */
+    @Nullable
+    String cause(RuntimeException failure);
 }

@@ -1,5 +1,7 @@
 package dev.paysaga.saga.recovery;
 
+import dev.paysaga.wire.internal.BoundedPolls;
+import dev.paysaga.wire.internal.RecordSizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ public final class TopicReader implements AutoCloseable {
     /** A fetch at the end of one partition delays the first fetch of the next ones. */
     private static final int FETCH_MAX_WAIT_MS = 10;
 
-    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
 
     /** @param settings of the application's Kafka consumers */
     public TopicReader(Map<String, Object> settings) {
@@ -40,10 +42,11 @@ public final class TopicReader implements AutoCloseable {
         all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         all.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
-        this.consumer = new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        this.consumer = BoundedPolls.of(
+                new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()), all);
     }
 
-    /** Passes the records of these topics from this time on to the reader, one poll at a time. */
+    /** Passes the records of these topics from this time on to the reader, a few at a time. */
     public void read(Collection<String> topics, Instant since, Consumer<List<ConsumerRecord<byte[], byte[]>>> reader) {
         read(offsets(partitions(topics), since), reader);
     }
@@ -85,7 +88,7 @@ public final class TopicReader implements AutoCloseable {
             var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
             consumer.poll(POLL).forEach(records::add);
             if (!records.isEmpty()) {
-                reader.accept(records);
+                RecordSizes.parts(records).forEach(reader);
                 lastReceived = System.nanoTime();
             } else if (System.nanoTime() - lastReceived > TIMEOUT.toNanos()) {
                 throw new TimeoutException("the broker has sent no records of " + starts.keySet() + " for "

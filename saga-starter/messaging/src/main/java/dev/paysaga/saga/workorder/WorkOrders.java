@@ -215,7 +215,7 @@ public final class WorkOrders {
     }
 
     /**
-     * As {@link #list(Status, String, UUID, String, UUID, int)}.
+     * As {@link #list(Status, String, UUID, String, UUID, int)}. Lists cut a detail after 10,000 characters.
      *
      * @param outTradeNo only those whose subject has this order number; null for all
      */
@@ -229,7 +229,9 @@ public final class WorkOrders {
             int limit) {
         return jdbc.query(
                 """
-                select * from work_orders w
+                select id, kind, aggregate_id, left(merchant_id, 200) as merchant_id, refund_no, currency, amount,
+                       left(detail, 10000) as detail, status, opened_at, resolved_at, action, actor, note, version
+                from work_orders w
                 where (?::text is null or status = ?) and (?::text is null or kind = ?)
                   and (?::uuid is null or aggregate_id = ?) and (?::text is null or merchant_id = ?)
                   and (?::text is null or id = any(array(select work_order_id from work_order_subjects where out_trade_no = ?)))

@@ -138,7 +138,7 @@ final class InboxProcessorIT {
                 .containsExactly("1 PARKED", "1002 QUEUED", "1003 QUEUED");
         assertThat(shop.count("inbox")).isEqualTo(1_003);
         assertThat(shop.outcome("parked")).isEqualTo(3);
-        assertThat(shop.parked.list(Status.PARKED, null, 10)).singleElement().satisfies(event -> {
+        assertThat(shop.parked.find(headOf(7))).hasValueSatisfying(event -> {
             assertThat(event.reason()).isEqualTo("bump by 13 cannot follow counter " + counter(7));
             assertThat(event.eventType()).isEqualTo("dev.paysaga.saga.inbox.Bumped");
             assertThat(event.key()).isEqualTo(counter(7).toString());

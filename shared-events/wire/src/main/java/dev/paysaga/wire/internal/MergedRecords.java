@@ -65,7 +65,7 @@ public final class MergedRecords {
         Map<String, Object> all = strict(settings);
         all.remove(ConsumerConfig.GROUP_ID_CONFIG);
         all.putAll(further);
-        return new KafkaConsumer<>(all);
+        return BoundedPolls.of(new KafkaConsumer<>(all), all);
     }
 
     /** These settings for a consumer that reads committed records as bytes, and that Kafka never moves. */
@@ -111,18 +111,23 @@ public final class MergedRecords {
     }
 
     /**
-     * The next records; empty at the end.
+     * The next records, as far as they fit into {@link RecordSizes#LARGEST} bytes together; empty at the end.
      *
      * @throws TimeoutException if the broker does not send the next records
      */
     List<ConsumerRecord<byte[], byte[]>> next(int atMost) {
         var merged = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+        long bytes = 0;
         while (merged.size() < atMost) {
             fill();
             var oldest = waiting.values().stream()
                     .filter(records -> !records.isEmpty())
                     .min(Comparator.comparingLong(records -> records.element().timestamp()));
             if (oldest.isEmpty()) {
+                break;
+            }
+            bytes += RecordSizes.of(oldest.get().element());
+            if (bytes > RecordSizes.LARGEST && !merged.isEmpty()) {
                 break;
             }
             merged.add(oldest.get().remove());

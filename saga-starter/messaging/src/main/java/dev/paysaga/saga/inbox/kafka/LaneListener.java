@@ -8,6 +8,7 @@ import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.wire.internal.MetadataUpdates;
+import dev.paysaga.wire.internal.RecordSizes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -71,21 +72,24 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     public void onMessage(List<ConsumerRecord<byte[], byte[]>> poll) {
         try {
             long began = System.nanoTime();
+            var parts = RecordSizes.parts(poll);
             switch (lane) {
                 // Counts only events that concern this service: effects of compensations are among the forward events,
                 // and would slow down the compensations.
-                case FORWARD -> process(processor, poll, limit::forwardEvents);
+                case FORWARD -> parts.forEach(part -> process(processor, part, limit::forwardEvents));
                 case COMPENSATION -> {
                     limit.await(poll.size());
                     began = System.nanoTime();
                     var fresh = new AtomicInteger();
-                    process(processor.counting(fresh::addAndGet), poll, () -> {});
+                    parts.forEach(part -> process(processor.counting(fresh::addAndGet), part, () -> {}));
                     limit.refund(poll.size() - fresh.get());
                     limit.took(fresh.get() == 0 ? 0 : System.nanoTime() - began);
                 }
             }
             partitions(poll).forEach(failures::remove);
-            pacer.pause(poll.size(), began);
+            if (parts.size() == 1) {
+                pacer.pause(poll.size(), began);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the limit of compensations", e);

@@ -1,6 +1,7 @@
 package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.SagaProperties;
+import dev.paysaga.wire.internal.BoundedPolls;
 import dev.paysaga.wire.internal.MergedRecords;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ final class PlacedContainers {
             LaneProgress progress,
             SagaProperties.Consumer backOff,
             Predicate<Exception> endsWithRestart) {
+        consumers.addPostProcessor(consumer -> BoundedPolls.of(consumer, consumers.getConfigurationProperties()));
         properties.setConsumerRebalanceListener(progress);
         var container = new ConcurrentMessageListenerContainer<>(consumers, properties);
         container.setCommonErrorHandler(

@@ -148,7 +148,7 @@ final class Replica implements AutoCloseable {
         send(List.of(record));
     }
 
-    private ProducerRecord<byte[], byte[]> record(String topic, Bumped bump) {
+    ProducerRecord<byte[], byte[]> record(String topic, Bumped bump) {
         var record = new ProducerRecord<>(topic, bytes(bump.counter().toString()), wire.encode(topic, bump));
         record.headers().add(CloudEventHeaders.ID, bytes(id(bump).toString()));
         return record;
