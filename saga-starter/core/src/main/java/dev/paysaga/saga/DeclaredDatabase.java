@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.util.ClassUtils;
 
-/** Infers the application's database from properties and bean definitions: a condition cannot open a connection. */
+/** Infers a test's database from properties and bean definitions: a condition cannot open a connection. */
 record DeclaredDatabase(ConfigurableListableBeanFactory beans, Environment environment) {
     /** Spring Boot declares it if it builds the pool from {@code spring.datasource}. */
     private static final String DETAILS_OF_PROPERTIES = "PropertiesJdbcConnectionDetails";

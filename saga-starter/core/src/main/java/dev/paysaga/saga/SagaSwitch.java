@@ -10,15 +10,15 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.Assert;
 
 /**
- * Whether the library is on in an application context. Auto-configurations that use its conditions must come after {@link
- * SagaSwitchAutoConfiguration}.
+ * Whether the library is on in an application context. Only {@code saga.enabled=false} or a test without PostgreSQL turns it off.
+ * Auto-configurations that use its conditions must come after {@link SagaSwitchAutoConfiguration}.
  */
 public enum SagaSwitch {
     ON,
     /** By {@code saga.enabled=false}. */
     DISABLED,
     NO_DATABASE,
-    /** H2, HSQLDB or Derby, as in tests and development. */
+    /** H2, HSQLDB or Derby. */
     EMBEDDED_DATABASE,
     /** A server other than PostgreSQL. */
     OTHER_DATABASE;
@@ -47,6 +47,9 @@ public enum SagaSwitch {
         if (enabled != null) {
             return enabled ? ON : DISABLED;
         }
+        if (!isLoadedByTest()) {
+            return ON;
+        }
         var declared = new DeclaredDatabase(beans, environment);
         if (!declared.exists()) {
             return NO_DATABASE;
@@ -56,6 +59,14 @@ public enum SagaSwitch {
             return ON;
         }
         return DeclaredDatabase.isEmbedded(driver) ? EMBEDDED_DATABASE : OTHER_DATABASE;
+    }
+
+    /** By the stack, as in Spring Boot's DevTools. The class path would not do: a production build can contain test libraries. */
+    static boolean isLoadedByTest() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .anyMatch(name -> name.startsWith("org.springframework.test.context.")
+                                || name.startsWith("org.springframework.boot.test.")));
     }
 
     /** Matches if the library is on. */

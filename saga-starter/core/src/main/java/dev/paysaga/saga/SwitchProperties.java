@@ -8,8 +8,8 @@ import org.springframework.core.env.Environment;
 /**
  * The switch for saga-messaging and saga-idempotency.
  *
- * @param enabled Whether saga-messaging and saga-idempotency are on. By default they are off without a PostgreSQL DataSource.
- *     If true, the application does not start without one. saga-starter is always on.
+ * @param enabled Whether saga-messaging and saga-idempotency are on. By default they are off only in a Spring test
+ *     without PostgreSQL. While they are on, the application does not start without it. saga-starter is always on.
  */
 @ConfigurationProperties("saga")
 record SwitchProperties(@Nullable Boolean enabled) {

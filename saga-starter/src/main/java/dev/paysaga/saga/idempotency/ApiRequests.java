@@ -4,6 +4,7 @@ import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,27 +17,35 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 final class ApiRequests implements RequestReader {
     private final HandlerAuthorization authorization;
     private final NumberFormCheck numbers;
-    private final KeyOwner owner;
 
     ApiRequests(
             ObjectProvider<RequestMappingHandlerMapping> mappings,
-            ObjectProvider<RequestMappingHandlerAdapter> adapter,
-            ObjectProvider<KeyOwner> owner) {
+            ObjectProvider<RequestMappingHandlerAdapter> adapter) {
         this.authorization = new HandlerAuthorization(mappings);
         this.numbers = new NumberFormCheck(adapter);
-        this.owner = owner.getIfAvailable(() -> request -> ownerOfToken());
     }
 
     @Override
-    public @Nullable Keyed read(HttpServletRequest request) throws IOException {
+    public KeyOwner defaultOwner() {
+        return request -> ownerOfToken();
+    }
+
+    /** None: a merchant may retry with another token, which {@link HandlerAuthorization} has checked. */
+    @Override
+    public List<String> grants() {
+        return List.of();
+    }
+
+    @Override
+    public @Nullable Content read(HttpServletRequest request) throws IOException {
         Optional<HandlerMethod> handler = authorization.check(request);
         if (handler.isEmpty()) {
             return null;
         }
-        IdempotencyKey key = RequestReader.key(owner, request);
+        String key = RequestReader.key(request);
         byte[] body = request.getInputStream().readAllBytes();
         numbers.check(handler.get(), request, body);
-        return new Keyed(key, body, Fingerprint.of(request.getMethod(), request.getRequestURI(), body));
+        return new Content(key, body, Fingerprint.of(request.getMethod(), request.getRequestURI(), body));
     }
 
     private static String ownerOfToken() {

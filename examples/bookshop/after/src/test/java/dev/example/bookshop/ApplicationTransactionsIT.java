@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.web.bind.annotation.PostMapping;
 
-/** With {@code saga.idempotency.transactions=application}, a request does the same with a key as without one, but only once. */
+/** By default, a request does the same with a key as without one, but only once. */
 @ParameterizedClass
 @EnumSource(OpenInView.class)
 final class ApplicationTransactionsIT {

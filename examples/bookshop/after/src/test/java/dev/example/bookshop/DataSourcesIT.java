@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.paysaga.testkit.PgBouncer;
 import javax.sql.DataSource;
+import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -15,7 +18,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
-/** The pools with which {@code saga.idempotency.transactions=application} works, and those that it refuses. */
+/** The pools and databases with which keys work, and those that stop the start. */
 final class DataSourcesIT {
     @AutoClose
     private final TestShop shop = new TestShop();
@@ -40,18 +43,25 @@ final class DataSourcesIT {
         }
     }
 
-    @Test
-    void a_request_that_holds_the_only_connection_needs_no_second_one() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "FILTER, application, filtered",
+        "INTERCEPTOR, application, intercepted",
+        "INTERCEPTOR, request, intercepted"
+    })
+    void a_request_that_holds_the_only_connection_needs_no_second_one(
+            OpenInView view, String transactions, String early) throws Exception {
+        shop.properties.put("saga.idempotency.transactions", transactions);
         // The pool shrinks afterwards, because Flyway needs two connections.
-        OpenInView.FILTER.start(shop, EditingStyles.class, TransactionStyles.class);
+        view.start(shop, EditingStyles.class, TransactionStyles.class);
         var pool = shop.context.getBean(HikariDataSource.class);
         pool.getHikariConfigMXBean().setMinimumIdle(0);
         pool.getHikariConfigMXBean().setMaximumPoolSize(1);
         pool.getHikariPoolMXBean().softEvictConnections();
         Customer customer = shop.visitor().signIn("user");
 
-        // The second route's filter takes the connection even before the key is claimed.
-        for (String route : new String[] {"save", "filtered", "preview"}) {
+        // The second route takes the connection even before the key is claimed.
+        for (String route : new String[] {"save", early, "preview"}) {
             var request = new Submission(shop, route, "New");
             assertThat(request.sendWithKey(customer).get().statusCode()).isEqualTo(200);
             assertThat(request.sendWithKey(customer).get().headers().firstValue("Idempotency-Replayed"))
@@ -72,6 +82,33 @@ final class DataSourcesIT {
         shop.properties.put("saga.idempotency.other-data-sources", "reports");
 
         assertEachTakesEffectOnce(shop.start(SeveralPools.class, TransactionStyles.class), "buy", "fee-then-crash");
+    }
+
+    @Test
+    void an_application_with_tenants_does_not_start_without_a_key_owner() {
+        assertThatThrownBy(() -> shop.start(Tenants.class)).rootCause().hasMessageContainingAll("tenant", "KeyOwner");
+    }
+
+    @Test
+    void recreating_the_tables_is_refused_before_it_has_emptied_them() {
+        shop.jdbc.execute("create table book as select 'kept' as isbn");
+        shop.properties.put("spring.flyway.enabled", false);
+        shop.properties.put("spring.jpa.hibernate.ddl-auto", "create-drop");
+
+        assertThatThrownBy(shop::start).hasMessageContaining("spring.jpa.hibernate.ddl-auto=create-drop");
+        assertThat(shop.jdbc.queryForList("select isbn from book")).hasSize(1);
+    }
+
+    static class Tenants implements CurrentTenantIdentifierResolver<String> {
+        @Override
+        public String resolveCurrentTenantIdentifier() {
+            return "first";
+        }
+
+        @Override
+        public boolean validateExistingCurrentSessions() {
+            return false;
+        }
     }
 
     private static void assertEachTakesEffectOnce(TestShop shop, String... routes) throws Exception {

@@ -43,9 +43,9 @@ final class DocumentedDiffTest {
     }
 
     @Test
-    void it_adds_or_changes_at_most_ten_lines_of_java_and_six_of_configuration() {
+    void it_adds_or_changes_at_most_ten_lines_of_java_and_three_of_configuration() {
         assertThat(added(file -> file.endsWith(".java"))).hasSizeBetween(1, 10);
-        assertThat(added(file -> !file.endsWith(".java"))).hasSizeBetween(1, 6);
+        assertThat(added(file -> !file.endsWith(".java"))).hasSizeBetween(1, 3);
     }
 
     @Test

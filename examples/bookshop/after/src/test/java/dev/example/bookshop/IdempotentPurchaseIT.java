@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.stereotype.Controller;
@@ -33,10 +35,12 @@ final class IdempotentPurchaseIT {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final TestShop SHOP = new TestShop();
 
+    private static volatile String[] roles = {};
+
     @BeforeAll
     static void start() {
         SHOP.properties.put("saga.idempotency.excluded-paths", "/previews/**");
-        SHOP.properties.put("saga.idempotency.transactions", ""); // unset
+        SHOP.properties.put("saga.idempotency.transactions", "request");
         SHOP.start(Additions.class);
     }
 
@@ -58,6 +62,26 @@ final class IdempotentPurchaseIT {
         assertThat(SHOP.jdbc.queryForList("select id from purchase where isbn = ?", isbn))
                 .hasSize(2);
         SHOP.awaitCopies(isbn, 6);
+    }
+
+    @Test
+    void a_user_who_has_lost_the_role_for_a_method_does_not_get_its_stored_response() throws Exception {
+        roles = new String[] {"CLERK"};
+        assertThat(voucher()).isEqualTo("secret");
+        roles = new String[] {"CLERK", "MANAGER"};
+        assertThat(voucher()).isEqualTo("secret");
+
+        roles = new String[] {"MANAGER"};
+
+        assertThat(voucher()).contains("already-executed").doesNotContain("secret");
+    }
+
+    private static String voucher() throws Exception {
+        return SHOP.visitor()
+                .signIn("clerk")
+                .post("/vouchers", FORM, "", KEY, "k")
+                .get()
+                .body();
     }
 
     @Test
@@ -132,6 +156,7 @@ final class IdempotentPurchaseIT {
         return SHOP.jdbc.queryForObject("select title from book where isbn = ?", String.class, isbn);
     }
 
+    @EnableMethodSecurity
     static class Additions {
         @Bean
         Titles titles(Books books) {
@@ -177,7 +202,10 @@ final class IdempotentPurchaseIT {
 
         @Bean
         UserDetailsService users() {
-            return name -> User.withUsername(name).password("{noop}test").build();
+            return name -> User.withUsername(name)
+                    .password("{noop}test")
+                    .roles(name.equals("clerk") ? roles : new String[0])
+                    .build();
         }
 
         @Bean
@@ -199,6 +227,12 @@ final class IdempotentPurchaseIT {
             String give(@RequestBody String isbn) {
                 entities.persist(new Purchase(isbn, 1));
                 return "given";
+            }
+
+            @PostMapping("/vouchers")
+            @PreAuthorize("hasRole('CLERK')")
+            String voucher() {
+                return "secret";
             }
 
             @ExceptionHandler(DataIntegrityViolationException.class)

@@ -18,7 +18,7 @@ final class TransactionManagerIT {
 
     TransactionManagerIT() {
         shop.properties.put("saga.consumer.enabled", false);
-        shop.properties.put("saga.idempotency.transactions", "");
+        shop.properties.put("saga.idempotency.transactions", "request");
     }
 
     @Test

@@ -32,6 +32,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -72,6 +73,7 @@ final class IdempotencyAloneIT {
                         "spring.datasource.hikari.auto-commit=false",
                         "spring.web.error.include-message=always",
                         "saga.idempotency.paths=/notes/**",
+                        "saga.idempotency.public-paths=/notes/**",
                         "saga.idempotency.excluded-paths=/notes/free",
                         "saga.idempotency.max-body=1KB")
                 .run();
@@ -167,8 +169,13 @@ final class IdempotencyAloneIT {
     }
 
     @Test
-    void an_exception_whose_handler_redirects_rolls_back() throws Exception {
-        assertThat(post("/notes/refused", FORM, "").statusCode()).isEqualTo(500);
+    void with_one_transaction_per_request_an_exception_whose_handler_redirects_rolls_back() throws Exception {
+        try (var other = new SpringApplicationBuilder(Notes.class)
+                .properties(CONNECTION)
+                .properties("saga.idempotency.public-paths=/**", "saga.idempotency.transactions=request")
+                .run()) {
+            assertThat(post(other, "/notes/refused", FORM, "").statusCode()).isEqualTo(500);
+        }
         assertThat(notes()).isEmpty();
     }
 
@@ -183,16 +190,7 @@ final class IdempotencyAloneIT {
     }
 
     @Test
-    void the_paths_must_be_configured() {
-        assertThatThrownBy(() -> new SpringApplicationBuilder(Notes.class)
-                        .properties(CONNECTION)
-                        .run())
-                .rootCause()
-                .hasMessageStartingWith("Set saga.idempotency.paths");
-    }
-
-    @Test
-    void without_a_data_source_it_backs_off_unless_it_is_required() {
+    void in_a_test_without_a_data_source_it_backs_off_unless_it_is_required() {
         var runner = new WebApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(SagaSwitchAutoConfiguration.class, IdempotencyAutoConfiguration.class));
@@ -201,6 +199,17 @@ final class IdempotencyAloneIT {
         runner.withPropertyValues("saga.enabled=true")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("no primary DataSource"));
     }
+
+    @Test
+    void outside_a_test_it_does_not_start_without_a_data_source() {
+        assertThatThrownBy(() -> new SpringApplicationBuilder(NoDatabase.class)
+                        .properties("server.port=0")
+                        .run())
+                .hasMessageContainingAll("no primary DataSource", "saga.enabled=false");
+    }
+
+    @EnableAutoConfiguration(exclude = DataSourceAutoConfiguration.class)
+    static class NoDatabase {}
 
     private static List<String> notes() {
         return JDBC.queryForList("select text from notes", String.class);
@@ -222,7 +231,12 @@ final class IdempotencyAloneIT {
     }
 
     private HttpResponse<String> post(String path, String type, String body) throws Exception {
-        String port = application.getEnvironment().getProperty("local.server.port");
+        return post(application, path, type, body);
+    }
+
+    private HttpResponse<String> post(ConfigurableApplicationContext server, String path, String type, String body)
+            throws Exception {
+        String port = server.getEnvironment().getProperty("local.server.port");
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .header("Content-Type", type)
                 .POST(BodyPublishers.ofString(body));
@@ -276,11 +290,13 @@ final class IdempotencyAloneIT {
         }
 
         @PostMapping("/notes/json")
+        @Transactional
         int json(@RequestBody Map<String, String> note) {
             return add(note.get("text"));
         }
 
         @PostMapping("/notes/upload")
+        @Transactional
         int upload(@RequestParam MultipartFile file) throws IOException {
             return add(new String(file.getBytes(), UTF_8));
         }

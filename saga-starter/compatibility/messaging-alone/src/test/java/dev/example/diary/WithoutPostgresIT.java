@@ -13,8 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -22,6 +25,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.ClassUtils;
 
@@ -43,7 +47,7 @@ final class WithoutPostgresIT {
         "spring.test.database.replace=any, the DataSource is H2",
         "saga.enabled=false, saga.enabled is false"
     })
-    void it_is_off_and_says_so_once(String property, String reason, CapturedOutput log) {
+    void in_a_test_it_is_off_and_says_so_once(String property, String reason, CapturedOutput log) {
         application.withPropertyValues(property).run(context -> {
             assertThat(context).doesNotHaveBean(SagaDatabase.class).hasBean("peerAccessHealthIndicator");
             publish(context);
@@ -53,18 +57,37 @@ final class WithoutPostgresIT {
     }
 
     @Test
-    void it_is_off_without_a_data_source(CapturedOutput log) {
+    void in_a_test_it_is_off_without_a_data_source(CapturedOutput log) {
         withoutDatabase.run(WithoutPostgresIT::publish);
 
         assertThat(log).containsOnlyOnce("the DataSource is missing");
     }
 
-    @Test
-    void on_another_database_server_it_starts_but_drops_no_event() {
-        application
-                .withPropertyValues("spring.datasource.url=jdbc:mysql://127.0.0.1/diary")
-                .withBean(DataSource.class, () -> new DriverManagerDataSource(H2))
-                .run(context -> assertThatThrownBy(() -> publish(context)).hasMessageContaining("would be lost"));
+    @ParameterizedTest
+    @CsvSource({
+        "spring.datasource.url=" + H2 + ", the DataSource is H2",
+        "spring.datasource.name=embedded-by-default, the DataSource is H2",
+        "spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration, the DataSource is missing"
+    })
+    void outside_a_test_it_does_not_start_unless_it_is_turned_off(String property, String reason) {
+        assertThatThrownBy(() -> startOutsideTest(property).close())
+                .rootCause()
+                .hasMessageContainingAll(reason, "saga.enabled=false");
+
+        try (var off = startOutsideTest(property, "saga.enabled=false")) {
+            publish(off);
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class Plain {}
+
+    private static ConfigurableApplicationContext startOutsideTest(String... properties) {
+        return new SpringApplicationBuilder(Plain.class)
+                .web(WebApplicationType.NONE)
+                .properties("spring.application.name=diary", "saga.relay.username=relay")
+                .properties(properties)
+                .run();
     }
 
     @Test

@@ -1,23 +1,10 @@
 package dev.paysaga.saga.idempotency;
 
 import dev.paysaga.saga.jdbc.RoundTrip.RowsAreMissing;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import java.io.IOException;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.UUID;
-import org.hibernate.engine.spi.SessionImplementor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.datasource.AbstractDataSource;
-import org.springframework.jdbc.datasource.SmartDataSource;
-import org.springframework.orm.jpa.EntityManagerHolder;
-import org.springframework.orm.jpa.JpaTransactionManager;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Leaves transactions to the application. The request's first commit that writes also stores
@@ -32,46 +19,33 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * nothing     not decided, a form with errors, 5xx, or none          runs
  * </pre>
  */
-record ApplicationTransactions(KeyStore store, KeyStore.Access access, PlatformTransactionManager transactions)
-        implements Execution {
+record ApplicationTransactions(KeyStore store, KeyStore.Access access, KeyConnections keys) implements Execution {
 
     private static final Logger log = LoggerFactory.getLogger(ApplicationTransactions.class);
 
-    /** If every request waited for a second connection while it holds one, a full pool would never give any. */
     @Override
-    public KeyStore keys() {
-        Connection held = RequestTransaction.HAS_HIBERNATE ? OpenView.connection(transactions) : null;
-        return held == null ? store : store.on(new Borrowed(held));
+    public Attempt begin(SynchronousRequest request, BufferedResponse response, IdempotencyKey key, UUID token) {
+        var commit = new FirstCommit(transaction -> store.markExecuted(transaction, access, key, token));
+        return failed -> {
+            commit.close();
+            if (commit.wasRefused()) {
+                return Outcome.FENCED;
+            }
+            if (commit.hasHappened()) {
+                // A stored 503 would ask for one retry after another.
+                boolean lost = failed || response.getStatus() >= 500;
+                replaceMark(key, token, lost ? StoredResponse.ALREADY_EXECUTED : response.stored());
+                return Outcome.STORED;
+            }
+            return failed || !Execution.isDecided(response) || ControllerOutcome.refusedForm(request)
+                    ? Outcome.NOT_STORED
+                    : complete(key, token, response.stored());
+        };
     }
 
-    @Override
-    public Outcome run(
-            SynchronousRequest request, BufferedResponse response, FilterChain chain, IdempotencyKey key, UUID token)
-            throws ServletException, IOException {
-        var commit = new FirstCommit(transaction -> store.markExecuted(transaction, access, key, token));
-        try (commit) {
-            chain.doFilter(request, response);
-        } catch (ServletException | IOException | RuntimeException e) {
-            if (commit.hasHappened()) {
-                replaceMark(key, token, StoredResponse.ALREADY_EXECUTED);
-            }
-            if (!commit.wasRefused()) {
-                throw e;
-            }
-        }
-        if (commit.wasRefused()) {
-            return Outcome.FENCED;
-        }
-        if (commit.hasHappened()) {
-            // A stored 503 would ask for one retry after another.
-            replaceMark(key, token, response.getStatus() < 500 ? response.stored() : StoredResponse.ALREADY_EXECUTED);
-            return Outcome.STORED;
-        }
-        if (!Execution.isDecided(response) || ControllerOutcome.refusedForm(request)) {
-            return Outcome.NOT_STORED;
-        }
+    private Outcome complete(IdempotencyKey key, UUID token, StoredResponse response) {
         try {
-            keys().complete(key, token, response.stored());
+            keys.update(own -> own.complete(key, token, response));
         } catch (RowsAreMissing overtaken) {
             return Outcome.FENCED;
         } catch (DataAccessException e) {
@@ -82,60 +56,9 @@ record ApplicationTransactions(KeyStore store, KeyStore.Access access, PlatformT
 
     private void replaceMark(IdempotencyKey key, UUID token, StoredResponse response) {
         try {
-            keys().replaceMark(key, token, response);
+            keys.update(own -> own.replaceMark(key, token, response));
         } catch (DataAccessException e) {
             log.warn("A response is sent, but could not be stored, so a retry gets already-executed: {}", e.toString());
-        }
-    }
-
-    /** Lends a connection for statements that each commit. Spring's templates return it through {@link #shouldClose}. */
-    private static final class Borrowed extends AbstractDataSource implements SmartDataSource {
-        private final Connection connection;
-        private boolean autoCommit;
-
-        Borrowed(Connection connection) {
-            this.connection = connection;
-        }
-
-        @Override
-        public Connection getConnection() throws SQLException {
-            autoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(true);
-            return connection;
-        }
-
-        @Override
-        public Connection getConnection(String username, String password) throws SQLException {
-            return getConnection();
-        }
-
-        @Override
-        public boolean shouldClose(Connection returned) {
-            try {
-                connection.setAutoCommit(autoCommit);
-            } catch (SQLException e) {
-                log.debug("The connection is broken", e);
-            }
-            return false;
-        }
-    }
-
-    /** A class of its own, because JPA is optional. */
-    private static final class OpenView {
-
-        /** The connection that an open-in-view filter keeps between transactions; null if it has none. */
-        static @Nullable Connection connection(PlatformTransactionManager transactions) {
-            if (transactions instanceof JpaTransactionManager jpa
-                    && jpa.getEntityManagerFactory() instanceof Object factory
-                    && !TransactionSynchronizationManager.isActualTransactionActive()
-                    && TransactionSynchronizationManager.getResource(factory) instanceof EntityManagerHolder holder
-                    && holder.getEntityManager().isOpen()
-                    && holder.getEntityManager().getDelegate() instanceof SessionImplementor session
-                    && !session.isTransactionInProgress()) {
-                var connection = session.getJdbcCoordinator().getLogicalConnection();
-                return connection.isPhysicallyConnected() ? connection.getPhysicalConnection() : null;
-            }
-            return null;
         }
     }
 }

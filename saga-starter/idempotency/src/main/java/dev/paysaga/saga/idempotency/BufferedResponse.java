@@ -48,6 +48,7 @@ final class BufferedResponse extends HttpServletResponseWrapper {
     private final boolean standalone;
     private int status = SC_OK;
     private boolean error;
+    private boolean bypassed;
     private Charset writerCharset = StandardCharsets.UTF_8;
     private @Nullable String errorMessage;
     private @Nullable PrintWriter writer;
@@ -73,12 +74,29 @@ final class BufferedResponse extends HttpServletResponseWrapper {
         return new StoredResponse(status, stored, bytes());
     }
 
-    /** Sends it to the client. */
+    /** The response behind this one, to be written in its place. It gets the headers of the interceptors, such as those of CORS. */
+    HttpServletResponse bypass() {
+        HttpServletResponse response = (HttpServletResponse) getResponse();
+        if (status < SC_BAD_REQUEST) {
+            copyHeadersTo(response);
+        }
+        bypassed = true;
+        return response;
+    }
+
+    private void copyHeadersTo(HttpServletResponse response) {
+        headers.forEach((name, values) -> values.forEach(value -> response.addHeader(name, value)));
+        cookies.forEach(response::addCookie);
+    }
+
+    /** Sends it to the client, unless it was bypassed. */
     void send() throws IOException {
+        if (bypassed) {
+            return;
+        }
         HttpServletResponse response = (HttpServletResponse) getResponse();
         if (standalone || !error) {
-            headers.forEach((name, values) -> values.forEach(value -> response.addHeader(name, value)));
-            cookies.forEach(response::addCookie);
+            copyHeadersTo(response);
         }
         if (error) {
             response.sendError(status, errorMessage);

@@ -22,7 +22,7 @@ import org.springframework.web.servlet.support.RequestContextUtils;
  * Applies the outcome of a controller to the request's transaction.
  *
  * <p>It flushes JPA's changes while Spring MVC still handles the request. The commit comes later, in
- * {@link IdempotentPost}, where a violated constraint would bypass the application's exception handlers.
+ * {@link KeyedExchange}, where a violated constraint would bypass the application's exception handlers.
  */
 final class ControllerOutcome implements HandlerInterceptor, HandlerExceptionResolver, Ordered {
     private static final String ATTRIBUTE = ControllerOutcome.class.getName();

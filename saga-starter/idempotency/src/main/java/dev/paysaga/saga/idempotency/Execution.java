@@ -1,8 +1,5 @@
 package dev.paysaga.saga.idempotency;
 
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import java.io.IOException;
 import java.util.Set;
 import java.util.UUID;
 
@@ -21,12 +18,13 @@ interface Execution {
         FENCED
     }
 
-    /** The keys, for one statement before or after {@link #run}. */
-    KeyStore keys();
+    /** A request between the claim of its key and its response. It ends once, on the thread that began it. */
+    interface Attempt {
+        /** @param failed whether the request ended with an unhandled exception */
+        Outcome end(boolean failed);
+    }
 
-    Outcome run(
-            SynchronousRequest request, BufferedResponse response, FilterChain chain, IdempotencyKey key, UUID token)
-            throws ServletException, IOException;
+    Attempt begin(SynchronousRequest request, BufferedResponse response, IdempotencyKey key, UUID token);
 
     static boolean isDecided(BufferedResponse response) {
         return response.getStatus() < 500 && !NOT_DECIDED.contains(response.getStatus());

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
+import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -37,11 +38,12 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Requires an Idempotency-Key for POST requests below {@code saga.idempotency.paths}. */
+/** Makes POST requests with an Idempotency-Key take effect once. */
 @AutoConfiguration(
         after = {
             SagaSwitchAutoConfiguration.class,
@@ -82,7 +84,7 @@ public class IdempotencyAutoConfiguration {
     static BeanPostProcessor sagaTransactionWatch(Environment environment) {
         RequestProperties properties =
                 Binder.get(environment).bindOrCreate("saga.idempotency", RequestProperties.class);
-        if (properties.leavesTransactionsAlone()) {
+        if (properties.leavesTransactionsAlone(IntegrationProperties.isStandalone(environment))) {
             return new WatchedDataSources(properties.otherDataSources());
         }
         RemovedSettings.refuse(
@@ -102,20 +104,30 @@ public class IdempotencyAutoConfiguration {
     }
 
     @Bean
+    KeyConnections sagaKeyConnections(KeyStore keys, PlatformTransactionManager transactions, Environment environment) {
+        return new KeyConnections(
+                keys, IntegrationProperties.isStandalone(environment) ? keys.access() : null, transactions);
+    }
+
+    @Bean
     Execution sagaExecution(
-            ListableBeanFactory beans, KeyStore keys, SagaDatabase database, PlatformTransactionManager transactions) {
+            ListableBeanFactory beans,
+            KeyStore keys,
+            KeyConnections connections,
+            SagaDatabase database,
+            PlatformTransactionManager transactions) {
         if (beans.getBean("sagaTransactionWatch") instanceof WatchedDataSources sources) {
             sources.requireOne(beans, transactions, database.jdbc());
-            return new ApplicationTransactions(keys, keys.access(), transactions);
+            return new ApplicationTransactions(keys, keys.access(), connections);
         }
         if (!(transactions instanceof JoinedTransactions.Reporting)) {
             LoggerFactory.getLogger(getClass())
                     .warn(
                             "In a request with an Idempotency-Key, {} ignores the isolation levels of your transactions."
-                                    + " If you set any, set saga.idempotency.transactions=application",
+                                    + " Set saga.idempotency.transactions=application if you use any",
                             transactions.getClass().getName());
         }
-        return new RequestTransaction(keys, transactions);
+        return new RequestTransaction(keys, connections, transactions);
     }
 
     @Bean
@@ -127,8 +139,10 @@ public class IdempotencyAutoConfiguration {
     @ConditionalOnClass({EntityManagerHolder.class, EntityManager.class})
     static final class Jpa {
         @Bean
-        EntityForms sagaEntityForms(RequestProperties properties, ListableBeanFactory beans) {
-            if (properties.transactions() == null && beans.getBeanNamesForType(EntityManagerFactory.class).length > 0) {
+        EntityForms sagaEntityForms(RequestProperties properties, ListableBeanFactory beans, Environment environment) {
+            if (properties.transactions() == null
+                    && !IntegrationProperties.isStandalone(environment)
+                    && beans.getBeanNamesForType(EntityManagerFactory.class).length > 0) {
                 LoggerFactory.getLogger(IdempotencyAutoConfiguration.class)
                         .warn("In a request with an Idempotency-Key, JPA saves every change to a loaded entity, even"
                                 + " without save(). Set saga.idempotency.transactions=application to leave your"
@@ -149,13 +163,19 @@ public class IdempotencyAutoConfiguration {
     }
 
     @Bean
+    HandlerMapping sagaLastInterceptor() {
+        return new LastInterceptor();
+    }
+
+    @Bean
     IdempotentPost idempotentPost(
-            IdempotencyProperties properties,
+            ListableBeanFactory beans,
             RequestProperties requests,
             Environment environment,
             ObjectProvider<RequestReader> readerOfStarter,
             ObjectProvider<KeyOwner> owner,
             KeyStore keys,
+            KeyConnections connections,
             SagaDatabase database,
             ObjectProvider<SharedCommit<?, ?>> shared,
             PlatformTransactionManager transactions,
@@ -164,16 +184,13 @@ public class IdempotencyAutoConfiguration {
             ObjectProvider<JsonMapper> json,
             ObjectProvider<MeterRegistry> registry) {
         boolean standalone = IntegrationProperties.isStandalone(environment);
-        // The default would silently protect nothing in most applications.
+        KeyOwner declared = owner.getIfAvailable();
         Assert.state(
-                !standalone
-                        || Binder.get(environment)
-                                .bind("saga.idempotency.paths", String[].class)
-                                .isBound(),
-                "Set saga.idempotency.paths to the POST routes that take an Idempotency-Key, such as /orders/**");
+                declared != null || !standalone || !hasTenantResolver(beans),
+                "Users of different tenants could have one name, and get each other's stored responses."
+                        + " Declare a KeyOwner bean whose name includes the tenant");
         RequestReader reader = standalone
-                ? new StandaloneRequests(owner.getIfAvailable(PrincipalKeyOwner::new), (int)
-                        requests.maxBody().toBytes())
+                ? new StandaloneRequests((int) requests.maxBody().toBytes())
                 : readerOfStarter.getIfAvailable(() -> {
                     throw new IllegalStateException("saga.standalone=false needs the web layer of saga-starter");
                 });
@@ -185,13 +202,18 @@ public class IdempotencyAutoConfiguration {
                 .<PostGroups<?, ?>>map(
                         route -> new PostGroups<>(route, keys, database.jdbc(), transaction, json.getObject(), meters))
                 .toList();
+        ProblemWriter writer = problems.getIfAvailable(() -> new ProblemWriter(JsonMapper.shared()));
         return new IdempotentPost(
-                requests.within(properties.paths()),
+                requests.covered(standalone),
                 reader,
+                new KeyScopes(reader.defaultOwner(), declared, requests.isPublic()),
                 standalone,
                 groups,
-                execution,
-                problems.getIfAvailable(() -> new ProblemWriter(JsonMapper.shared())),
-                new KeyMetrics(meters));
+                new KeyClaims(connections, execution, writer, new KeyMetrics(meters)));
+    }
+
+    private static boolean hasTenantResolver(ListableBeanFactory beans) {
+        return RequestTransaction.HAS_HIBERNATE
+                && beans.getBeanNamesForType(CurrentTenantIdentifierResolver.class).length > 0;
     }
 }

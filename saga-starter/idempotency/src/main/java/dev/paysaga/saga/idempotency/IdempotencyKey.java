@@ -28,7 +28,7 @@ record IdempotencyKey(String scope, String value) {
      * @param lines the header's lines as received
      * @throws Problem 400 {@code idempotency-key-missing} or {@code idempotency-key-malformed}
      */
-    static IdempotencyKey of(String scope, List<String> lines) {
+    static String parse(List<String> lines) {
         if (lines.isEmpty()) {
             throw Problem.of(
                     HttpStatus.BAD_REQUEST,
@@ -43,7 +43,7 @@ record IdempotencyKey(String scope, String value) {
         if (value.isEmpty() || value.length() > MAX_LENGTH || !value.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
             throw malformed();
         }
-        return new IdempotencyKey(scope, value);
+        return value;
     }
 
     private static String unquoted(String line) {

@@ -1,7 +1,6 @@
 package dev.paysaga.saga.idempotency;
 
 import java.time.Duration;
-import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -10,7 +9,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether POST requests need an Idempotency-Key. Without it, only the unique indexes of business numbers prevent
  *     a second effect.
- * @param paths Path patterns whose POST requests need a key.
  * @param lease How long a request can hold its key before a retry can take over. Also how long PostgreSQL
  *     lets a transaction of this service be idle.
  * @param retention How long a response is kept after the request was completed.
@@ -19,7 +17,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("saga.idempotency")
 public record IdempotencyProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("/v1/**") List<String> paths,
         @DefaultValue("30s") Duration lease,
         @DefaultValue("24h") Duration retention,
         @DefaultValue("1m") Duration cleanUpInterval) {

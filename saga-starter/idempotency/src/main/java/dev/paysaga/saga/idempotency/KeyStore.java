@@ -17,13 +17,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The keys in the database. Only the clock of the database decides whether a lease has ended, as the clocks of replicas differ.
@@ -40,9 +45,10 @@ final class KeyStore {
     /** The pool can hold so many sessions that the server has ended, without knowing it yet. */
     private static final int MAX_ENDED_SESSIONS = 10;
 
-    /** Begins a statement whose commit does not wait for the disk. It must select from {@code asynchronous}. */
-    private static final String ASYNCHRONOUS_COMMIT =
-            "with asynchronous as materialized (select set_config('synchronous_commit', 'off', true)) ";
+    /** The token of a row that only {@linkplain #reserve reserves} its key. */
+    private static final UUID RESERVED = new UUID(0, 0);
+
+    private static final Logger log = LoggerFactory.getLogger(KeyStore.class);
 
     private static final String COMPLETE = """
             update idempotency_keys
@@ -86,11 +92,47 @@ final class KeyStore {
                 Duration.ofMillis(retentionMillis));
     }
 
-    /** Claims a key. Of any number of concurrent claims, one is granted. Must not run in a transaction. */
-    Claim claim(IdempotencyKey key, byte[] fingerprint) {
+    /** Runs the work in one transaction with these settings. */
+    <T> T with(Access access, Function<KeyStore, T> work) {
+        return operations.execute((Connection connection) -> {
+            connection.setAutoCommit(false);
+            try {
+                KeyStore keys = on(new SingleConnectionDataSource(connection, true));
+                keys.jdbc
+                        .sql("select set_config('role', ?, true), set_config('search_path', ?, true)")
+                        .params(access.role(), access.searchPath())
+                        .query()
+                        .singleRow();
+                T result = work.apply(keys);
+                connection.commit();
+                return result;
+            } finally {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            }
+        });
+    }
+
+    /**
+     * Begins a statement whose commit does not wait for the disk. It must select from {@code asynchronous}. A transaction of the
+     * application's filters or interceptors still waits.
+     */
+    private static String asynchronousCommit() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                ? "with asynchronous as (select) "
+                : "with asynchronous as materialized (select set_config('synchronous_commit', 'off', true)) ";
+    }
+
+    /** Claims a key. Of any number of concurrent claims, one is granted. */
+    Claim claim(Keyed request) {
+        for (String scope : request.formerScopes()) {
+            if (reserve(scope, request) instanceof Claim earlier) {
+                return earlier;
+            }
+        }
         UUID token = UUID.randomUUID();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Claim claim = tryToClaim(key, fingerprint, token);
+            Claim claim = tryToClaim(request, token);
             if (claim != null) {
                 return claim;
             }
@@ -98,9 +140,46 @@ final class KeyStore {
         return new Claim.InProgress();
     }
 
+    /**
+     * Keeps replicas that use a former scope from running this request, unless one has already. Its response is then not replayed,
+     * because callers shared that scope.
+     *
+     * @return null if the request can be claimed in its own scope
+     */
+    private @Nullable Claim reserve(String formerScope, Keyed request) {
+        Map<String, Object> values = Map.of(
+                "scope", formerScope,
+                "key", request.key().value(),
+                "fingerprint", request.fingerprint(),
+                "token", RESERVED,
+                "retention", retentionMillis,
+                "status", StoredResponse.ALREADY_EXECUTED.status(),
+                "headers", flat(StoredResponse.ALREADY_EXECUTED.headers()),
+                "body", StoredResponse.ALREADY_EXECUTED.body());
+        int reserved = jdbc.sql(asynchronousCommit() + """
+                        insert into idempotency_keys as k (scope, key, fingerprint, token, finished_at, status, headers, body)
+                        select :scope, :key, :fingerprint, :token, clock_timestamp(), :status, :headers, :body from asynchronous
+                        on conflict (scope, key) do update
+                        set fingerprint = :fingerprint, token = :token, claimed_at = clock_timestamp(), leased_until = null,
+                            finished_at = clock_timestamp(), status = :status, headers = :headers, body = :body
+                        where k.leased_until < clock_timestamp() and k.fingerprint = :fingerprint
+                           or coalesce(k.finished_at, k.leased_until) < clock_timestamp() - :retention * interval '1 millisecond'""").params(values).update();
+        return reserved == 1
+                ? null
+                : jdbc.sql("""
+                                select status is null from idempotency_keys
+                                where scope = :scope and key = :key and fingerprint = :fingerprint and token <> :token""")
+                        .params(values)
+                        .query(Boolean.class)
+                        .optional()
+                        .<Claim>map(running ->
+                                running ? new Claim.InProgress() : new Claim.Finished(StoredResponse.ALREADY_EXECUTED))
+                        .orElse(null);
+    }
+
     /** Null if the key changed at the same time. */
-    private @Nullable Claim tryToClaim(IdempotencyKey key, byte[] fingerprint, UUID token) {
-        ClaimResult result = insertOrRead(key, fingerprint, token);
+    private @Nullable Claim tryToClaim(Keyed request, UUID token) {
+        ClaimResult result = insertOrRead(request, token);
         if (result.granted()) {
             return new Claim.Granted(token, false);
         }
@@ -109,10 +188,17 @@ final class KeyStore {
             return null;
         }
         if (row.expired()) {
-            return takeOver(key, fingerprint, token) ? new Claim.Granted(token, false) : null;
+            return takeOver(request, token) ? new Claim.Granted(token, false) : null;
         }
         if (!row.sameRequest()) {
             return new Claim.OtherRequest();
+        }
+        if (row.response() != null && !row.sameGrants()) {
+            log.warn(
+                    "A retry of {} gets already-executed, because it lacks an authority or the token issuer of the first request."
+                            + " If users of different tenants can have one name, declare a KeyOwner bean",
+                    request.key().scope());
+            return new Claim.Finished(StoredResponse.ALREADY_EXECUTED);
         }
         if (row.response() != null) {
             // The first request may have lost its session while its commit waited for the standby.
@@ -123,7 +209,7 @@ final class KeyStore {
             return new Claim.Finished(row.response());
         }
         if (row.abandoned()) {
-            return takeOver(key, fingerprint, token) ? new Claim.Granted(token, true) : null;
+            return takeOver(request, token) ? new Claim.Granted(token, true) : null;
         }
         return new Claim.InProgress();
     }
@@ -136,15 +222,17 @@ final class KeyStore {
 
     private record Row(
             boolean sameRequest,
+            boolean sameGrants,
             boolean expired,
             boolean abandoned,
             @Nullable StoredResponse response) {}
 
     /** One statement, so that a new and a repeated request both need one round trip. */
-    private ClaimResult insertOrRead(IdempotencyKey key, byte[] fingerprint, UUID token) {
-        return jdbc.sql(ASYNCHRONOUS_COMMIT + """
+    private ClaimResult insertOrRead(Keyed request, UUID token) {
+        return jdbc.sql(asynchronousCommit() + """
                         , known as materialized (
                             select fingerprint = :fingerprint as same_request,
+                                   coalesce(grants <@ :grants::text[], true) as same_grants,
                                    coalesce(finished_at, leased_until)
                                        < clock_timestamp() - :retention * interval '1 millisecond' as expired,
                                    status is null and leased_until < clock_timestamp() as abandoned,
@@ -153,8 +241,8 @@ final class KeyStore {
                             from idempotency_keys
                             where scope = :scope and key = :key
                         ), claimed as (
-                            insert into idempotency_keys (scope, key, fingerprint, token, leased_until)
-                            select :scope, :key, :fingerprint, :token,
+                            insert into idempotency_keys (scope, key, fingerprint, token, grants, leased_until)
+                            select :scope, :key, :fingerprint, :token, nullif(:grants::text[], '{}'),
                                    clock_timestamp() + :lease * interval '1 millisecond'
                             from asynchronous
                             where not exists (select from known) and (select require_recovered(false))
@@ -164,10 +252,11 @@ final class KeyStore {
                         )
                         select claimed.token is not null as granted, known.*
                         from (values (1)) as one left join known on true left join claimed on true""")
-                .param("fingerprint", fingerprint)
+                .param("fingerprint", request.fingerprint())
+                .param("grants", request.grants().toArray(String[]::new))
                 .param("retention", retentionMillis)
-                .param("scope", key.scope())
-                .param("key", key.value())
+                .param("scope", request.key().scope())
+                .param("key", request.key().value())
                 .param("token", token)
                 .param("lease", leaseMillis)
                 .query((result, number) -> new ClaimResult(result.getBoolean("granted"), row(result)))
@@ -178,27 +267,34 @@ final class KeyStore {
         boolean sameRequest = result.getBoolean("same_request");
         return result.wasNull()
                 ? null
-                : new Row(sameRequest, result.getBoolean("expired"), result.getBoolean("abandoned"), response(result));
+                : new Row(
+                        sameRequest,
+                        result.getBoolean("same_grants"),
+                        result.getBoolean("expired"),
+                        result.getBoolean("abandoned"),
+                        response(result));
     }
 
     /** Checks the lease again under the row's lock, so that one of several concurrent claims is granted. */
-    private boolean takeOver(IdempotencyKey key, byte[] fingerprint, UUID token) {
-        return jdbc.sql(ASYNCHRONOUS_COMMIT + """
+    private boolean takeOver(Keyed request, UUID token) {
+        return jdbc.sql(asynchronousCommit() + """
                         update idempotency_keys
                         set fingerprint = :fingerprint, token = :token, claimed_at = clock_timestamp(),
                             leased_until = clock_timestamp() + :lease * interval '1 millisecond',
-                            finished_at = null, status = null, headers = null, body = null
+                            finished_at = null, status = null, headers = null, body = null,
+                            grants = nullif(:grants::text[], '{}')
                         from asynchronous
                         where scope = :scope and key = :key
                           and (status is null and leased_until < clock_timestamp() and fingerprint = :fingerprint
                                or coalesce(finished_at, leased_until)
                                    < clock_timestamp() - :retention * interval '1 millisecond')""")
-                        .param("fingerprint", fingerprint)
+                        .param("fingerprint", request.fingerprint())
+                        .param("grants", request.grants().toArray(String[]::new))
                         .param("token", token)
                         .param("lease", leaseMillis)
                         .param("retention", retentionMillis)
-                        .param("scope", key.scope())
-                        .param("key", key.value())
+                        .param("scope", request.key().scope())
+                        .param("key", request.key().value())
                         .update()
                 == 1;
     }
@@ -259,7 +355,7 @@ final class KeyStore {
     /** It does not wait for the disk: if a crash of the server loses it, the mark remains. */
     void replaceMark(IdempotencyKey key, UUID token, StoredResponse response) {
         operations.update(
-                ASYNCHRONOUS_COMMIT + """
+                asynchronousCommit() + """
                 update idempotency_keys set finished_at = clock_timestamp(), status = ?, headers = ?::text[], body = ?
                 from asynchronous where scope = ? and key = ? and token = ?""",
                 response.status(),
@@ -339,7 +435,7 @@ final class KeyStore {
     }
 
     private void delete(IdempotencyKey key, UUID token) {
-        jdbc.sql(ASYNCHRONOUS_COMMIT + """
+        jdbc.sql(asynchronousCommit() + """
                         delete from idempotency_keys using asynchronous
                         where scope = :scope and key = :key and token = :token and status is null""")
                 .param("scope", key.scope())
@@ -355,7 +451,7 @@ final class KeyStore {
      * @return the number of deleted keys
      */
     int deleteExpired(int limit) {
-        return jdbc.sql(ASYNCHRONOUS_COMMIT + """
+        return jdbc.sql(asynchronousCommit() + """
                         delete from idempotency_keys using asynchronous
                         where ctid = any (array(
                             select ctid from idempotency_keys

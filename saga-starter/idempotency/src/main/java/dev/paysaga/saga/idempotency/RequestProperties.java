@@ -16,15 +16,19 @@ import org.springframework.web.util.pattern.PathPatternParser;
 /**
  * Which requests the Idempotency-Key layer takes.
  *
- * @param required Whether a POST without a key gets 400. If false, it is handled without protection against duplicates.
+ * @param paths Path patterns whose POST requests take a key. By default all with saga-idempotency, and those below /v1 with saga-starter.
+ * @param required Whether a POST without a key gets 400. If false, it is handled without protection against duplicates. By default true if saga.idempotency.paths is set, and with saga-starter.
+ * @param publicPaths With saga.standalone, path patterns on which callers without authentication share their keys and stored responses. Elsewhere their requests with a key get 400.
  * @param excludedPaths Path patterns within saga.idempotency.paths for which keys are ignored.
  * @param maxBody With saga.standalone, the largest body of a request with a key. Larger ones get 413.
- * @param transactions With application, a request runs its own transactions, as it does without a key. With request, the default, they join one transaction that also stores the response.
+ * @param transactions With application, a request runs its own transactions, as it does without a key. With request, they join one transaction that also stores the response. By default application with saga-idempotency, and request with saga-starter.
  * @param otherDataSources With transactions=application, the names of the DataSource beans besides the primary one. A key does not protect writes to them.
  */
 @ConfigurationProperties("saga.idempotency")
 record RequestProperties(
-        @DefaultValue("true") boolean required,
+        @Nullable List<String> paths,
+        @Nullable Boolean required,
+        @DefaultValue List<String> publicPaths,
         @DefaultValue List<String> excludedPaths,
         @DefaultValue("10MB") DataSize maxBody,
         @Nullable Transactions transactions,
@@ -41,16 +45,22 @@ record RequestProperties(
                 "saga.idempotency.max-body must be at least 0 and below 1GB");
     }
 
-    boolean leavesTransactionsAlone() {
-        return transactions == Transactions.APPLICATION;
+    boolean leavesTransactionsAlone(boolean standalone) {
+        return transactions == null ? standalone : transactions == Transactions.APPLICATION;
     }
 
-    Predicate<HttpServletRequest> within(List<String> paths) {
-        Predicate<HttpServletRequest> covered =
-                matching(paths).and(matching(excludedPaths).negate());
+    /** Without any setting, an existing application's clients can send a key to each route, and need not. */
+    Predicate<HttpServletRequest> covered(boolean standalone) {
+        boolean needsKey = required != null ? required : paths != null || !standalone;
+        Predicate<HttpServletRequest> within = matching(paths != null ? paths : List.of(standalone ? "/**" : "/v1/**"))
+                .and(matching(excludedPaths).negate());
         return request -> request.getMethod().equals("POST")
-                && (required || request.getHeader(IdempotencyKey.HEADER) != null)
-                && covered.test(request);
+                && (needsKey || request.getHeader(IdempotencyKey.HEADER) != null)
+                && within.test(request);
+    }
+
+    Predicate<HttpServletRequest> isPublic() {
+        return matching(publicPaths);
     }
 
     private static Predicate<HttpServletRequest> matching(List<String> paths) {

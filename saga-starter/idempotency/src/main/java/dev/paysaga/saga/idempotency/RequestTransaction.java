@@ -1,9 +1,6 @@
 package dev.paysaga.saga.idempotency;
 
 import dev.paysaga.saga.jdbc.RoundTrip.RowsAreMissing;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +28,8 @@ import org.springframework.web.servlet.DispatcherServlet;
  * any, but another request has taken over          rolled back   409          of the other
  * </pre>
  */
-record RequestTransaction(KeyStore keys, PlatformTransactionManager transactions) implements Execution {
+record RequestTransaction(KeyStore keys, KeyConnections connections, PlatformTransactionManager transactions)
+        implements Execution {
 
     static final boolean HAS_HIBERNATE = ClassUtils.isPresent(
                     "org.hibernate.Session", RequestTransaction.class.getClassLoader())
@@ -39,51 +37,59 @@ record RequestTransaction(KeyStore keys, PlatformTransactionManager transactions
                     "org.springframework.orm.jpa.JpaTransactionManager", RequestTransaction.class.getClassLoader());
 
     @Override
-    public Outcome run(
-            SynchronousRequest request, BufferedResponse buffered, FilterChain chain, IdempotencyKey key, UUID token)
-            throws ServletException, IOException {
+    public Attempt begin(SynchronousRequest request, BufferedResponse buffered, IdempotencyKey key, UUID token) {
         TransactionStatus effect = transactions.getTransaction(JoinedTransactions.ofRequest());
-        try (var joined = new JoinedTransactions()) {
+        JpaWrites writes;
+        try {
             // In an outer transaction, such as a test's, JPA also saves every change without a key.
-            JpaWrites writes = HAS_HIBERNATE && effect.isNewTransaction() ? JpaWrites.watch(transactions) : null;
-            ControllerOutcome.register(request, effect, buffered, entity -> writes != null && writes.hasSaved(entity));
-            chain.doFilter(request, buffered);
-            boolean undone =
-                    effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;
-            if (!Execution.isDecided(buffered)
-                    || (ControllerOutcome.refusedForm(request)
-                            && (undone || !hasSaved(request, effect, joined, writes)))) {
-                transactions.rollback(effect);
-                return Outcome.NOT_STORED;
-            }
-            if (undone) {
-                transactions.rollback(effect);
-                return storeRefusal(buffered, key, token);
-            }
-            try {
-                if (joined.anyWasSerializable()) {
-                    keys.avoidTableScans();
+            writes = HAS_HIBERNATE && effect.isNewTransaction() ? JpaWrites.watch(transactions) : null;
+        } catch (Throwable failure) {
+            transactions.rollback(effect);
+            throw failure;
+        }
+        ControllerOutcome.register(request, effect, buffered, entity -> writes != null && writes.hasSaved(entity));
+        var joined = new JoinedTransactions();
+        return failed -> {
+            try (joined) {
+                boolean undone =
+                        effect.isRollbackOnly() || request.getAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE) != null;
+                if (failed
+                        || !Execution.isDecided(buffered)
+                        || (ControllerOutcome.refusedForm(request)
+                                && (undone || !hasSaved(request, effect, joined, writes)))) {
+                    return Outcome.NOT_STORED;
                 }
-                keys.complete(key, token, buffered.stored());
-                transactions.commit(effect);
-                return Outcome.STORED;
-            } catch (RowsAreMissing overtaken) {
+                return undone
+                        ? storeRefusal(effect, buffered, key, token)
+                        : commit(effect, joined, buffered, key, token);
+            } finally {
                 if (!effect.isCompleted()) {
                     transactions.rollback(effect);
                 }
-                return Outcome.FENCED;
-            } catch (DataAccessException e) {
-                if (effect.isCompleted() || !followsCaughtSqlError(e)) {
-                    throw e;
-                }
-                transactions.rollback(effect);
-                return storeRefusal(buffered, key, token);
             }
-        } catch (Throwable failure) {
-            if (!effect.isCompleted()) {
-                transactions.rollback(effect);
+        };
+    }
+
+    private Outcome commit(
+            TransactionStatus effect,
+            JoinedTransactions joined,
+            BufferedResponse buffered,
+            IdempotencyKey key,
+            UUID token) {
+        try {
+            if (joined.anyWasSerializable()) {
+                keys.avoidTableScans();
             }
-            throw failure;
+            keys.complete(key, token, buffered.stored());
+            transactions.commit(effect);
+            return Outcome.STORED;
+        } catch (RowsAreMissing overtaken) {
+            return Outcome.FENCED;
+        } catch (DataAccessException e) {
+            if (effect.isCompleted() || !followsCaughtSqlError(e)) {
+                throw e;
+            }
+            return storeRefusal(effect, buffered, key, token);
         }
     }
 
@@ -115,13 +121,14 @@ record RequestTransaction(KeyStore keys, PlatformTransactionManager transactions
     }
 
     /** A refusal can be stored without an effect, a success cannot. */
-    private Outcome storeRefusal(BufferedResponse buffered, IdempotencyKey key, UUID token) {
+    private Outcome storeRefusal(TransactionStatus effect, BufferedResponse buffered, IdempotencyKey key, UUID token) {
+        transactions.rollback(effect);
         if (buffered.getStatus() < 400) {
             throw new IllegalStateException(
                     "The response had the status " + buffered.getStatus() + ", but its transaction was rolled back");
         }
         try {
-            keys.complete(key, token, buffered.stored());
+            connections.update(own -> own.complete(key, token, buffered.stored()));
             return Outcome.STORED;
         } catch (RowsAreMissing overtaken) {
             return Outcome.FENCED;

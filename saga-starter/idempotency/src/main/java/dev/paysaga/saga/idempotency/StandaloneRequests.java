@@ -16,13 +16,23 @@ import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the requests of any application. Query parameters, form fields and uploads are part of the fingerprint. */
-record StandaloneRequests(KeyOwner owner, int maxBody) implements RequestReader {
+record StandaloneRequests(int maxBody) implements RequestReader {
     /** Spring Security's token differs between two attempts of one request. */
     private static final String CSRF_FIELD = "_csrf";
 
     @Override
-    public Keyed read(HttpServletRequest request) throws IOException {
-        IdempotencyKey key = RequestReader.key(owner, request);
+    public KeyOwner defaultOwner() {
+        return new PrincipalKeyOwner();
+    }
+
+    @Override
+    public List<String> grants() {
+        return PrincipalKeyOwner.grants();
+    }
+
+    @Override
+    public Content read(HttpServletRequest request) throws IOException {
+        String key = RequestReader.key(request);
         if (request.getContentLengthLong() > maxBody) {
             throw tooLarge();
         }
@@ -35,7 +45,7 @@ record StandaloneRequests(KeyOwner owner, int maxBody) implements RequestReader 
                 .writeValueAsString(
                         List.of(request.getRequestURI(), parameters, multipart ? parts(request) : List.of()));
         byte[] body = multipart ? new byte[0] : limited(request.getInputStream());
-        return new Keyed(key, body, Fingerprint.of(request.getMethod(), target, body));
+        return new Content(key, body, Fingerprint.of(request.getMethod(), target, body));
     }
 
     /** Names and digests, without the boundary, which a client chooses anew for each attempt. */

@@ -1,5 +1,7 @@
 package dev.paysaga.saga.idempotency;
 
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -24,5 +26,17 @@ record StoredResponse(int status, Map<String, String> headers, byte[] body) {
 
     StoredResponse {
         headers = Map.copyOf(headers);
+    }
+
+    void writeTo(HttpServletResponse response) throws IOException {
+        String error = headers.get(ERROR_PAGE);
+        if (error != null) {
+            response.sendError(status, error.isEmpty() ? null : error);
+            return;
+        }
+        response.setStatus(status);
+        headers.forEach(response::setHeader);
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
     }
 }

@@ -1,11 +1,10 @@
 package dev.paysaga.saga.idempotency;
 
+import dev.paysaga.saga.idempotency.KeyClaims.HeldKey;
 import dev.paysaga.saga.idempotency.RequestReader.Keyed;
 import dev.paysaga.saga.web.Problem;
-import dev.paysaga.saga.web.ProblemWriter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,21 +15,18 @@ import org.springframework.web.servlet.DispatcherServlet;
 
 /** A request to a {@link SharedCommit}. Its controller runs first, and its key is claimed only if no group commits it. */
 record UnclaimedRequest<C, R>(
-        IdempotentPost filter,
-        ProblemWriter problems,
-        PostGroups<C, R> group,
-        Keyed keyed,
-        SynchronousRequest request,
-        BufferedResponse response) {
+        KeyClaims claims, PostGroups<C, R> group, Keyed keyed, SynchronousRequest request, BufferedResponse response) {
 
-    void passTo(FilterChain chain) throws ServletException, IOException {
+    /** Lets {@link SharedCommit#submit} find it. */
+    void offer() {
         request.setAttribute(attribute(group.route()), this);
-        chain.doFilter(request, response);
-        if (request.getAttribute(attribute(group.route())) == null) {
-            response.send();
-        } else {
-            // It was refused before it was submitted. If its key is known, the replay or the 422 takes precedence.
-            filter.claim(keyed, request, response, (same, written) -> {});
+    }
+
+    /** For a request that its controller has refused. If its key is known, the replay or the 422 takes precedence. */
+    void claimUnlessSubmitted() throws IOException {
+        if (request.getAttribute(attribute(group.route())) != null
+                && claims.claim(keyed, request, response) instanceof HeldKey held) {
+            held.end(false);
         }
     }
 
@@ -45,11 +41,17 @@ record UnclaimedRequest<C, R>(
 
     <T> ResponseEntity<T> submit(C valid, Function<R, ResponseEntity<T>> respond, Supplier<ResponseEntity<T>> alone) {
         try {
-            if (!filter.sendCommitted(group.commit(keyed, valid, inThisRequest(respond)), response)) {
-                var buffered = new BufferedResponse(response, false);
-                filter.claim(keyed, request, buffered, (same, written) -> run(alone, buffered));
+            // A group would not look for the key in its former scopes.
+            Optional<StoredResponse> committed = keyed.formerScopes().isEmpty()
+                    ? group.commit(keyed, valid, inThisRequest(respond))
+                    : Optional.empty();
+            if (committed.isPresent()) {
+                claims.metrics().countGrouped();
+                committed.get().writeTo(response);
+            } else {
+                runAlone(alone);
             }
-        } catch (ServletException | IOException e) {
+        } catch (IOException e) {
             throw new IllegalStateException("Could not write a response to its buffer", e);
         }
         return ResponseEntity.status(response.getStatus()).build();
@@ -68,12 +70,27 @@ record UnclaimedRequest<C, R>(
         };
     }
 
+    private <T> void runAlone(Supplier<ResponseEntity<T>> alone) throws IOException {
+        var buffered = new BufferedResponse(response, false);
+        if (claims.claim(keyed, request, buffered) instanceof HeldKey held) {
+            try {
+                run(alone, buffered);
+            } catch (Throwable failure) {
+                if (!held.end(true)) {
+                    throw failure;
+                }
+            }
+            held.end(false);
+        }
+        buffered.send();
+    }
+
     private <T> void run(Supplier<ResponseEntity<T>> alone, BufferedResponse buffered) throws IOException {
         try {
-            IdempotentPost.send(group.stored(alone.get()), buffered);
+            group.stored(alone.get()).writeTo(buffered);
         } catch (Problem refusal) {
             request.setAttribute(DispatcherServlet.EXCEPTION_ATTRIBUTE, refusal); // the execution then rolls back
-            problems.write(refusal, buffered);
+            claims.problems().write(refusal, buffered);
         }
     }
 

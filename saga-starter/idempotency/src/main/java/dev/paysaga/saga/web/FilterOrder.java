@@ -20,7 +20,5 @@ public final class FilterOrder {
     /** After this filter, JSON is neither compressed nor in a charset other than UTF-8. */
     public static final int BODY_ENCODING = -35;
 
-    public static final int IDEMPOTENCY_KEY = -30;
-
     private FilterOrder() {}
 }

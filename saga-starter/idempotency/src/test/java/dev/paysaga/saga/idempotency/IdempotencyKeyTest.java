@@ -33,7 +33,7 @@ final class IdempotencyKeyTest {
     @ParameterizedTest
     @MethodSource
     void accepted(String line, String value) {
-        assertThat(key(line).value()).isEqualTo(value);
+        assertThat(key(line)).isEqualTo(value);
     }
 
     @ParameterizedTest
@@ -72,11 +72,11 @@ final class IdempotencyKeyTest {
     void two_headers_are_malformed_and_no_header_is_missing() {
         assertThatExceptionOfType(Problem.class).isThrownBy(() -> key("a", "a"));
         assertThatExceptionOfType(Problem.class)
-                .isThrownBy(() -> IdempotencyKey.of("m", List.of()))
+                .isThrownBy(() -> IdempotencyKey.parse(List.of()))
                 .satisfies(problem -> assertThat(problem.slug()).isEqualTo("idempotency-key-missing"));
     }
 
-    private static IdempotencyKey key(String... lines) {
-        return IdempotencyKey.of("m", Arrays.asList(lines));
+    private static String key(String... lines) {
+        return IdempotencyKey.parse(Arrays.asList(lines));
     }
 }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 
@@ -23,7 +25,21 @@ final class PrincipalKeyOwnerTest {
     void any_authentication_names_the_owner() {
         assertThat(owner(new TestingAuthenticationToken("user", "", "any"))).isEqualTo("subject/user");
         assertThat(owner(token("sub"))).isEqualTo("subject/client");
-        assertThat(owner(null)).isEqualTo("anonymous");
+        assertThat(owner(null)).isNull();
+    }
+
+    @Test
+    void a_retry_needs_the_authorities_and_the_issuer_of_the_first_request() {
+        var introspected =
+                new DefaultOAuth2AuthenticatedPrincipal("client", Map.of("iss", "https://b.example"), List.of());
+
+        assertThat(grants(new TestingAuthenticationToken("user", "", "ROLE_CLERK")))
+                .containsExactly("ROLE_CLERK");
+        assertThat(grants(token("iss"))).containsExactly("issuer client");
+        assertThat(grants(new TestingAuthenticationToken(introspected, "", "read")))
+                .containsExactly("read", "issuer https://b.example");
+        assertThat(grants(token("sub"))).isEmpty();
+        assertThat(grants(null)).isEmpty();
     }
 
     @Test
@@ -40,6 +56,11 @@ final class PrincipalKeyOwnerTest {
                         .claim(claim, "client")
                         .build(),
                 List.of());
+    }
+
+    private static List<String> grants(Authentication user) {
+        SecurityContextHolder.getContext().setAuthentication(user);
+        return PrincipalKeyOwner.grants();
     }
 
     private static String owner(Authentication user) {

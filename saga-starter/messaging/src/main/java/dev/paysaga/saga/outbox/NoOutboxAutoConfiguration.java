@@ -10,22 +10,16 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.util.Assert;
 
 /** Lets an application that injects {@link EventPublisher} or probes {@code peerAccess} start while the library is off. */
 @AutoConfiguration(after = SagaSwitchAutoConfiguration.class)
 @Conditional(SagaSwitch.Off.class)
 public final class NoOutboxAutoConfiguration {
-    /** Without a sink it drops events, except on a database server: that is probably production. */
+    /** Without a sink, which a test has, it drops events. */
     @Bean
     @ConditionalOnMissingBean
-    EventPublisher sagaEventPublisher(ApplicationContext context, SagaSwitch state, ObjectProvider<EventSink> sink) {
-        return EventPublisher.withoutOutbox(
-                context,
-                sink.getIfAvailable(() -> (topic, key, event) -> Assert.state(
-                        state != SagaSwitch.OTHER_DATABASE,
-                        "The event would be lost, because the outbox needs PostgreSQL."
-                                + " To drop events instead, set saga.enabled=false")));
+    EventPublisher sagaEventPublisher(ApplicationContext context, ObjectProvider<EventSink> sink) {
+        return EventPublisher.withoutOutbox(context, sink.getIfAvailable(() -> (topic, key, event) -> {}));
     }
 
     /** Spring Boot does not start if a health group names a missing indicator. */

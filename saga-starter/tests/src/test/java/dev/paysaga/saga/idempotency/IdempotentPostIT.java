@@ -234,7 +234,8 @@ final class IdempotentPostIT {
     void a_repeated_request_takes_over_after_the_lease_of_a_dead_replica() throws Exception {
         KeyStore keys = till.bean(KeyStore.class);
         var key = new IdempotencyKey("merchant/acme", "k");
-        keys.claim(key, Fingerprint.of("POST", PATH, SAME.getBytes(UTF_8)));
+        keys.claim(
+                new RequestReader.Keyed(key, Fingerprint.of("POST", PATH, SAME.getBytes(UTF_8)), List.of(), List.of()));
         assertThat(second.send(post(second, "k", SAME)).statusCode()).isEqualTo(409);
         assertThat(second.send(post(second, "k", "{\"amount\":6}")).statusCode())
                 .isEqualTo(422);

@@ -8,6 +8,8 @@ import dev.paysaga.saga.web.Addresses;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
 import dev.paysaga.testkit.PostgresServer;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -26,6 +28,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** A route that books a number. Its groups take those below 100, and those from 1,000 are refused after their insert. */
 final class SharedCommitIT {
@@ -94,6 +99,17 @@ final class SharedCommitIT {
         assertThat(post(6).statusCode()).isEqualTo(422);
     }
 
+    @ParameterizedTest
+    @CsvSource({"/shop/v1/submitted, 5", "/shop/v1/tills/1/bookings, '{\"amount\": 1}'"})
+    void a_replay_passes_the_interceptors_with_and_without_a_group(String path, String body) throws Exception {
+        var request = till.post(path, body).header("Idempotency-Key", "k");
+        till.send(request);
+
+        assertThat(till.send(request.copy().header("Suspended", "true")).statusCode())
+                .isEqualTo(403);
+        assertThat(replayed(till.send(request))).isTrue();
+    }
+
     private static HttpResponse<String> post(int number) throws Exception {
         return till.send(till.post("/shop/v1/submitted", String.valueOf(number)).header("Idempotency-Key", "k"));
     }
@@ -108,7 +124,7 @@ final class SharedCommitIT {
 
     @RestController
     @Import(Submitted.class)
-    static class Routes {
+    static class Routes implements WebMvcConfigurer, HandlerInterceptor {
 
         private final Submitted groups;
         private final JdbcClient jdbc;
@@ -117,6 +133,19 @@ final class SharedCommitIT {
         Routes(Submitted groups, JdbcClient jdbc) {
             this.groups = groups;
             this.jdbc = jdbc;
+        }
+
+        @Override
+        public void addInterceptors(InterceptorRegistry interceptors) {
+            interceptors.addInterceptor(this);
+        }
+
+        @Override
+        public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+            if (request.getHeader("Suspended") != null) {
+                throw Problem.forbidden();
+            }
+            return true;
         }
 
         @PostMapping("/v1/submitted")
