@@ -3,7 +3,9 @@ package dev.paysaga.cli;
 import dev.paysaga.cli.backup.BackupCommand;
 import dev.paysaga.cli.backup.RestoreCommand;
 import dev.paysaga.cli.command.NeedsJdkCommand;
+import dev.paysaga.cli.command.OptionFile;
 import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.control.ConsoleCommand;
 import dev.paysaga.cli.control.DownCommand;
 import dev.paysaga.cli.control.FailoverCommand;
@@ -38,6 +40,8 @@ import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.cli.reconcile.ReconcileCommand;
 import dev.paysaga.cli.reconcile.RestoreCheckCommand;
 import dev.paysaga.cli.workorders.WorkOrdersCommand;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +51,9 @@ import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
 
 /** The entry point of {@code ./paysaga}. */
 @Command(
@@ -113,6 +119,7 @@ public final class Main {
     public static void main(String[] arguments) {
         // The libraries log each lost connection to a server, which is of no use on a terminal.
         Logger.getLogger("").setLevel(Level.OFF);
+        System.setErr(Terminal.ERR);
         System.exit(commandLine().execute(arguments));
     }
 
@@ -125,8 +132,25 @@ public final class Main {
             line.addSubcommand("bench", new NeedsJdkCommand("bench"));
         }
         line.setCaseInsensitiveEnumValuesAllowed(true);
-        // picocli would replace "@name" with the words of that file, which it decodes leniently.
+        line.setErr(new PrintWriter(Terminal.ERR, true, StandardCharsets.UTF_8));
+        IParameterExceptionHandler withUsage = line.getParameterExceptionHandler();
+        line.setParameterExceptionHandler((wrong, arguments) -> {
+            // Standard error escapes the codes of colors.
+            wrong.getCommandLine().setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
+            return withUsage.handleParseException(wrong, arguments);
+        });
+        // picocli's own expansion of @FILE decodes the file leniently.
         line.setExpandAtFiles(false);
+        line.getCommandSpec().preprocessor((stack, command, option, info) -> {
+            try {
+                List<String> expanded = OptionFile.expand(stack.reversed());
+                stack.clear();
+                stack.addAll(expanded.reversed());
+                return false;
+            } catch (StackFailure unreadable) {
+                throw new ParameterException(line, unreadable.getMessage());
+            }
+        });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof StackFailure && System.getenv("PAYSAGA_DEBUG") == null) {
                 command.getErr().println("paysaga: " + failure.getMessage());

@@ -3,10 +3,16 @@ package dev.paysaga.cli.command;
 import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.statements.StatementException;
 import dev.paysaga.statements.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StreamTokenizer;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A small text file that an option names. */
 public final class OptionFile {
@@ -27,6 +33,41 @@ public final class OptionFile {
             throw new StackFailure("Cannot read " + option + ": " + e.detail() + ". Save " + file + " as UTF-8.", e);
         } catch (IOException e) {
             throw new StackFailure("Cannot read " + option + ": " + e, e);
+        }
+    }
+
+    /**
+     * Replaces each {@code @FILE} with the words of that file, by picocli's rules: quotes join words, {@code #} begins a comment, and
+     * {@code @@} stands for {@code @}. An argument that names no file stays.
+     */
+    public static List<String> expand(List<String> arguments) {
+        var words = new ArrayList<String>();
+        for (String argument : arguments) {
+            if (argument.startsWith("@@")) {
+                words.add(argument.substring(1));
+            } else if (argument.startsWith("@") && new File(argument.substring(1)).exists()) {
+                addWords(read(argument, Path.of(argument.substring(1))), words);
+            } else {
+                words.add(argument);
+            }
+        }
+        return words;
+    }
+
+    private static void addWords(String text, List<String> words) {
+        var tokens = new StreamTokenizer(new StringReader(text));
+        tokens.resetSyntax();
+        tokens.wordChars(' ' + 1, 255);
+        tokens.whitespaceChars(0, ' ');
+        tokens.quoteChar('"');
+        tokens.quoteChar('\'');
+        tokens.commentChar('#');
+        try {
+            while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
+                words.add(tokens.sval);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
@@ -73,7 +74,7 @@ final class Duplicates {
     }
 
     /** Waits until each consumer has read its duplicates, and prints their number. */
-    void report(List<Receipt> receipts) throws SQLException {
+    void report(List<Receipt> receipts, Consumer<String> progress) throws SQLException {
         for (var inbox : known.entrySet()) {
             List<Receipt> dropped = IntStream.range(0, records.size())
                     .filter(i -> inbox.getValue().contains(records.get(i).id()))
@@ -81,7 +82,7 @@ final class Duplicates {
                     .toList();
             if (!dropped.isEmpty()) {
                 try (Connection database = databases.connect(inbox.getKey())) {
-                    new Positions(database, inbox.getKey(), topic).await(dropped);
+                    new Positions(database, inbox.getKey(), topic).await(dropped, progress);
                 }
                 Terminal.OUT.println(inbox.getKey() + "-service dropped " + dropped.size()
                         + (dropped.size() == 1

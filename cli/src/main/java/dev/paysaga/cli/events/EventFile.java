@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paysaga.statements.StatementException;
@@ -25,14 +27,22 @@ final class EventFile {
     /** All events are in memory before the first is published. */
     private static final int LARGEST = 16 << 20;
 
+    private static final int MOST_EVENTS = 100_000;
+
+    /** In characters. The tree of an event can take 50 times as many bytes. */
+    private static final int LONGEST_EVENT = 2 << 20;
+
     private EventFile() {}
+
+    /** @param line in which the event begins */
+    record Entry<T>(int line, T event) {}
 
     /**
      * Reads all objects, in the order of the file.
      *
      * @throws WrongEvent if one cannot be read; the message names its line and the reason
      */
-    public static <T> List<T> read(Path file, @Nullable Charset charset, Function<ObjectNode, T> reader)
+    static <T> List<Entry<T>> read(Path file, @Nullable Charset charset, Function<ObjectNode, T> reader)
             throws IOException {
         try (InputStream input = Files.newInputStream(file)) {
             return read(input, charset, reader);
@@ -40,7 +50,7 @@ final class EventFile {
     }
 
     /** The same for a stream, which is read to its end first. */
-    static <T> List<T> read(InputStream input, @Nullable Charset charset, Function<ObjectNode, T> reader)
+    static <T> List<Entry<T>> read(InputStream input, @Nullable Charset charset, Function<ObjectNode, T> reader)
             throws IOException {
         byte[] bytes = input.readNBytes(LARGEST + 1);
         if (bytes.length > LARGEST) {
@@ -57,24 +67,43 @@ final class EventFile {
         }
     }
 
-    private static <T> List<T> parse(String text, Function<ObjectNode, T> reader) throws IOException {
-        var events = new ArrayList<T>();
+    private static <T> List<Entry<T>> parse(String text, Function<ObjectNode, T> reader) throws IOException {
+        var events = new ArrayList<Entry<T>>();
         try (JsonParser parser = JsonEvents.JSON.createParser(text)) {
-            boolean inList = false;
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.START_ARRAY && !inList) {
-                    inList = true;
-                } else if (token == JsonToken.END_ARRAY) {
-                    inList = false;
-                } else {
-                    JsonLocation start = parser.currentTokenLocation();
-                    events.add(event(parser.readValueAsTree(), start, reader));
+            try {
+                boolean inList = false;
+                for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                    if (token == JsonToken.START_ARRAY && !inList) {
+                        inList = true;
+                    } else if (token == JsonToken.END_ARRAY) {
+                        inList = false;
+                    } else if (events.size() == MOST_EVENTS) {
+                        throw new WrongEvent("at most 100,000 events are published at once: split the input");
+                    } else {
+                        JsonLocation start = parser.currentTokenLocation();
+                        events.add(new Entry<>(start.getLineNr(), event(tree(parser, start), start, reader)));
+                    }
                 }
+            } catch (StreamConstraintsException | NumberFormatException e) {
+                throw new WrongEvent(
+                        place(parser.currentLocation()) + "the nesting is too deep, or a name or number too long");
             }
         } catch (JsonProcessingException e) {
             throw new WrongEvent(place(e.getLocation()) + "this is not JSON: " + cause(e));
         }
         return events;
+    }
+
+    private static JsonNode tree(JsonParser parser, JsonLocation start) throws IOException {
+        return JsonEvents.JSON.readTree(new JsonParserDelegate(parser) {
+            @Override
+            public JsonToken nextToken() throws IOException {
+                if (currentLocation().getCharOffset() - start.getCharOffset() > LONGEST_EVENT) {
+                    throw new WrongEvent(place(start) + Outgoing.TOO_LARGE);
+                }
+                return super.nextToken();
+            }
+        });
     }
 
     private static <T> T event(JsonNode value, JsonLocation start, Function<ObjectNode, T> reader) {

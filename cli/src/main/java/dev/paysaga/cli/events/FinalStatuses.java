@@ -1,6 +1,7 @@
 package dev.paysaga.cli.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.avro.specific.SpecificRecord;
 
 /** Follows accepted orders through the merchant API until they are paid or canceled, or wait for a payer or a capture. */
@@ -28,11 +31,24 @@ final class FinalStatuses {
     private static final Status REJECTED_BEFORE = new Status(
             "", "has the id of an earlier record, and was never accepted. To try it again, remove its id.", true);
 
+    /** As many orders as one search of order-service returns. */
+    static final int GROUP = 100;
+
+    /** order-service refuses a longer number, and normalizing it could take minutes. */
+    private static final int LONGEST_NUMBER = 4096;
+
     private final Services services;
+    private final Consumer<String> progress;
+
+    /** The orders of the current group that have ended, by merchant and number. */
+    private final Map<List<String>, JsonNode> ended = new HashMap<>();
+
+    private String status = "";
     private final Map<String, String> tokens = new HashMap<>();
     private boolean stalled;
 
-    public FinalStatuses(Services services) {
+    FinalStatuses(Services services, Consumer<String> progress) {
+        this.progress = progress;
         this.services = services;
     }
 
@@ -45,17 +61,57 @@ final class FinalStatuses {
     record Status(String name, String remark, boolean failed) {}
 
     /**
-     * After one order has timed out, the others are read without waiting: they depend on the same services.
+     * Waits for the last of these orders, and then reads all in one request. Most have ended by then.
      *
+     * @param status to show while waiting
+     */
+    void prepare(List<OrderRequested> group, String status) {
+        this.status = status;
+        ended.clear();
+        if (group.size() < 2) {
+            return;
+        }
+        awaitRest(JsonEvents.write(group.getLast()));
+        String search = Services.json(Map.of(
+                "outTradeNos", group.stream().map(OrderRequested::getOutTradeNo).toList()));
+        String token = tokens.computeIfAbsent("", operator -> services.token(null, List.of("ops:read")));
+        for (JsonNode order : services.post("order", "/v1/order-searches", search, token)
+                .body()
+                .path("orders")) {
+            if (Merchant.TERMINAL.contains(order.path("status").asText())) {
+                ended.put(key(order), order);
+            }
+        }
+    }
+
+    private static List<String> key(JsonNode order) {
+        return List.of(
+                order.path("merchantId").asText(), order.path("outTradeNo").asText());
+    }
+
+    /** After one order has timed out, the others are read without waiting: they depend on the same services. */
+    private JsonNode awaitRest(ObjectNode request) {
+        var order = new AtomicReference<JsonNode>();
+        stalled |= !Await.holds(stalled ? Duration.ZERO : TIMEOUT, () -> {
+            progress.accept(status);
+            JsonNode latest = read(request);
+            order.set(latest);
+            return !latest.has("orderId") || isAtRest(latest);
+        });
+        return requireNonNull(order.get());
+    }
+
+    /**
      * @param cancellationIntended whether the same file cancels orders
      */
     Status await(SpecificRecord request, boolean cancellationIntended) {
         ObjectNode fields = JsonEvents.write(request);
-        if (!read(fields).has("orderId")) {
+        JsonNode order = request instanceof OrderRequested && ended.get(key(fields)) instanceof JsonNode known
+                ? known
+                : awaitRest(fields);
+        if (!order.has("orderId")) {
             return REJECTED_BEFORE;
         }
-        stalled = stalled || !Await.holds(TIMEOUT, () -> isAtRest(read(fields)));
-        JsonNode order = read(fields);
         return switch (request) {
             case OrderRequested placed -> ofNewOrder(order, cancellationIntended);
             case CancelOrder cancel -> ofCancellation(order);
@@ -119,9 +175,11 @@ final class FinalStatuses {
 
     /** order-service stores a number in a normal form. */
     private static String visible(String number) {
-        return Normalizer.normalize(number, Normalizer.Form.NFKC)
-                .replaceAll("\\p{C}", "")
-                .strip();
+        return number.length() > LONGEST_NUMBER
+                ? number
+                : Normalizer.normalize(number, Normalizer.Form.NFKC)
+                        .replaceAll("\\p{C}", "")
+                        .strip();
     }
 
     private static boolean isAtRest(JsonNode order) {

@@ -9,6 +9,7 @@ import dev.paysaga.events.CaptureOrder;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.RefundOrder;
 import dev.paysaga.wire.CloudEventHeaders;
+import dev.paysaga.wire.ConfluentWire;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.avro.Schema;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record InputEvents(
         String topic,
+        ConfluentWire wire,
         RegisteredAvro avro,
         @Nullable String key,
         @Nullable String source) {
@@ -35,13 +37,13 @@ record InputEvents(
             // A service sends the simple name.
             headers.replace(CloudEventHeaders.TYPE, record.type());
         }
-        return record.with(key == null ? record.key() : key, headers);
+        return record.with(key == null ? record.key() : key, headers).checked();
     }
 
     /** Another topic than Paysaga's gets Avro if the registry has a schema for it, and otherwise JSON. */
     private Outgoing create(ObjectNode fields) {
         if (PaymentSaga.topics().contains(topic)) {
-            return Outgoing.of(new JsonEvents(new PaymentSaga()).read(topic, fields));
+            return Outgoing.of(new JsonEvents(new PaymentSaga()).read(topic, fields), wire);
         }
         Map<Schema, Integer> schemas = avro.schemasOf(topic);
         if (schemas.isEmpty()) {

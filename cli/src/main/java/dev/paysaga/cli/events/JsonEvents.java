@@ -2,7 +2,9 @@ package dev.paysaga.cli.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -50,9 +52,16 @@ public final class JsonEvents {
 
     private static final int LONGEST_QUOTE = 200;
 
+    /** Below Jackson's limit for writing, so that an event fits into a line of {@code tail}. */
+    private static final int DEEPEST = 500;
+
     static final String MINOR_UNITS = "Amounts are in minor units, without decimals: 300 for 3.00 EUR";
 
-    static final ObjectMapper JSON = JsonMapper.builder()
+    static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(DEEPEST)
+                            .build())
+                    .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             // Messages quote a number such as 3.00 as it was written.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What order-service did with published requests, by trace id. It is read from its database, because a repetition causes no event.
@@ -34,8 +35,9 @@ record OrderOutcomes(Map<String, String> failures, Set<String> effective) {
             """;
 
     /** Waits until order-service has processed these records. */
-    static OrderOutcomes await(Connection orders, ConfluentWire wire, List<Receipt> receipts) throws SQLException {
-        new Positions(orders, "order", Topics.ORDER_REQUESTS).await(receipts);
+    static OrderOutcomes await(Connection orders, ConfluentWire wire, List<Receipt> receipts, Consumer<String> progress)
+            throws SQLException {
+        new Positions(orders, "order", Topics.ORDER_REQUESTS).await(receipts, progress);
         var failures = new HashMap<String, String>();
         var effective = new HashSet<String>();
         String[] traceIds = receipts.stream().map(Receipt::traceId).toArray(String[]::new);

@@ -1,5 +1,7 @@
 package dev.paysaga.cli.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
@@ -10,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -18,31 +19,52 @@ import org.jspecify.annotations.Nullable;
  * A record to publish.
  *
  * @param event null unless it is one of Paysaga's events
- * @param value encodes it, which may need the registry
  */
+@SuppressWarnings("ArrayRecordComponent")
 record Outgoing(
         @Nullable String key,
         Map<String, String> headers,
         @Nullable SpecificRecord event,
-        Function<ConfluentWire, byte[]> value) {
+        byte[] value) {
 
     /** Not below /paysaga/: reconciliation expects the events of those sources in the outbox of a service. */
     static final String COMMAND_LINE = "/command-line";
 
-    static Outgoing of(SpecificRecord event) {
+    /** Of value, key and headers. Kafka's default limit of 1 MiB includes the record's framing. */
+    private static final int LARGEST = 1_000_000;
+
+    private static final int HEADER_FRAMING = 6;
+
+    static final String TOO_LARGE = "the event is larger than " + LARGEST + " bytes";
+
+    /** @throws dev.paysaga.wire.RegistryUnavailable if the event's schema id is not known yet */
+    static Outgoing of(SpecificRecord event, ConfluentWire wire) {
         EventRoute route = new PaymentSaga().route(event);
         Map<String, String> headers = newHeaders(event.getSchema().getFullName());
         headers.putAll(route.headers());
-        return new Outgoing(route.aggregateId(), headers, event, wire -> wire.encode(route.topic(), event));
+        return new Outgoing(route.aggregateId(), headers, event, wire.encode(route.topic(), event));
     }
 
     /** @param type empty if it has none */
     static Outgoing of(String type, byte[] value) {
-        return new Outgoing(null, newHeaders(type), null, wire -> value);
+        return new Outgoing(null, newHeaders(type), null, value);
     }
 
     Outgoing with(@Nullable String otherKey, Map<String, String> otherHeaders) {
         return new Outgoing(otherKey, otherHeaders, event, value);
+    }
+
+    /** @throws WrongEvent if Kafka would refuse it for its size */
+    Outgoing checked() {
+        // The key is also a header.
+        long size = value.length + (key == null ? 0 : 2L * key.getBytes(UTF_8).length);
+        for (var header : headers.entrySet()) {
+            size += (header.getKey() + header.getValue()).getBytes(UTF_8).length + HEADER_FRAMING;
+        }
+        if (size > LARGEST) {
+            throw new WrongEvent(TOO_LARGE);
+        }
+        return this;
     }
 
     /** Empty if it has none, like {@link #source} and {@link #type}. */

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** How far a service has read a topic. It commits a position together with the effects of the records before it. */
 record Positions(Connection database, String service, String topic) {
@@ -21,10 +22,14 @@ record Positions(Connection database, String service, String topic) {
      *
      * @throws StackFailure if it makes no progress
      */
-    void await(List<Receipt> receipts) {
+    void await(List<Receipt> receipts, Consumer<String> progress) {
         for (long left = unprocessed(receipts); left > 0; left = unprocessed(receipts)) {
             long before = left;
-            if (!Await.holds(TIMEOUT, () -> unprocessed(receipts) < before)) {
+            if (!Await.holds(TIMEOUT, () -> {
+                progress.accept(service + "-service has read " + (receipts.size() - before) + " of " + receipts.size()
+                        + " events");
+                return unprocessed(receipts) < before;
+            })) {
                 throw new StackFailure(service + "-service made no progress for " + TIMEOUT.toSeconds() + " s");
             }
         }

@@ -2,7 +2,9 @@ package dev.paysaga.cli.events;
 
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.cli.command.ProgressLines;
 import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.cli.events.EventFile.Entry;
 import dev.paysaga.cli.events.Publisher.Receipt;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
@@ -11,6 +13,7 @@ import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.Topics;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
+import dev.paysaga.wire.SchemaRefused;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.NoSuchFileException;
@@ -20,7 +23,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ public final class PublishCommand extends PaysagaCommand {
             index = "1",
             paramLabel = "FILE.json",
             description =
-                    "JSON objects, one per line, indented or in an array; up to 16 MiB; - for standard input. If the topic has several event types, each object needs a \"type\" field.")
+                    "JSON objects, one per line, indented or in an array; up to 100,000 and 16 MiB; - for standard input. If the topic has several event types, each object needs a \"type\" field.")
     private Path file = Path.of("");
 
     @Option(
@@ -74,22 +76,36 @@ public final class PublishCommand extends PaysagaCommand {
         ConfluentWire wire = ConfluentWire.of(system.registryUrl());
         requireTopic(system, wire);
         // The whole input is read first, so that an error in it publishes nothing.
-        List<Outgoing> records = read(new InputEvents(topic, new RegisteredAvro(system.registryUrl()), key, source()));
+        List<Entry<Outgoing>> entries =
+                read(new InputEvents(topic, wire, new RegisteredAvro(system.registryUrl()), key, source()));
+        List<Outgoing> records = entries.stream().map(Entry::event).toList();
+        var progress = new ProgressLines();
         SenderCheck.check(system.ports(), topic, records).ifPresent(this::note);
         Duplicates duplicates = duplicates(system, wire, records);
         List<Receipt> receipts;
         try (var publisher = new Publisher(wire, system.bootstrapServers())) {
-            receipts = publisher.publish(topic, records);
-        } catch (ExecutionException | RuntimeException e) {
+            receipts = publisher.publish(topic, records, progress);
+        } catch (Publisher.Incomplete e) {
+            throw new StackFailure(
+                    "Cannot publish to " + topic + ": "
+                            + String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + ". "
+                            + Delivery.describe(
+                                    e.deliveries,
+                                    entries.stream().map(Entry::line).toList())
+                            + (e.deliveries.contains(Delivery.UNKNOWN) ? " Is the stack up?" : ""),
+                    e);
+        } catch (KafkaException e) {
             throw unavailable(e);
         }
         Terminal.OUT.println(
                 records.size() + (records.size() == 1 ? " event" : " events") + " published to " + topic + ".");
         try {
             if (!noWait && duplicates != null) {
-                duplicates.report(receipts);
+                duplicates.report(receipts, progress);
             }
-            return noWait || !topic.equals(Topics.ORDER_REQUESTS) || succeed(system, wire, records, receipts) ? 0 : 1;
+            return noWait || !topic.equals(Topics.ORDER_REQUESTS) || succeed(system, wire, records, receipts, progress)
+                    ? 0
+                    : 1;
         } catch (SQLException | StackFailure | RegistryUnavailable | IllegalStateException e) {
             throw new StackFailure(
                     "The outcome is unknown: " + e.getMessage()
@@ -118,7 +134,7 @@ public final class PublishCommand extends PaysagaCommand {
         return "/paysaga/" + (Databases.SERVICES.contains(service) ? service : sender.strip());
     }
 
-    private List<Outgoing> read(InputEvents events) {
+    private List<Entry<Outgoing>> read(InputEvents events) {
         boolean piped = file.toString().equals("-");
         var hint = new CompletableFuture<Boolean>();
         var unused = hint.completeOnTimeout(piped, HINT_SECONDS, TimeUnit.SECONDS)
@@ -133,7 +149,11 @@ public final class PublishCommand extends PaysagaCommand {
                     : EventFile.read(file, charset, events::read);
         } catch (WrongEvent wrong) {
             throw new StackFailure(
-                    (piped ? "Standard input" : file) + ", " + wrong.getMessage() + ". Nothing was published.", wrong);
+                    (piped ? "Standard input" : file) + ", " + Terminal.plain(String.valueOf(wrong.getMessage()))
+                            + ". Nothing was published.",
+                    wrong);
+        } catch (RegistryUnavailable | SchemaRefused e) {
+            throw unavailable(e);
         } catch (NoSuchFileException e) {
             throw new StackFailure(
                     "Cannot read " + file + ": there is no such file. To read standard input, give -.", e);
@@ -162,11 +182,15 @@ public final class PublishCommand extends PaysagaCommand {
     }
 
     private static boolean succeed(
-            PaymentSystem system, ConfluentWire wire, List<Outgoing> requests, List<Receipt> receipts)
+            PaymentSystem system,
+            ConfluentWire wire,
+            List<Outgoing> requests,
+            List<Receipt> receipts,
+            ProgressLines progress)
             throws SQLException {
         try (Connection orders = system.databases().connect("order")) {
-            return new RequestReport(requests, receipts, OrderOutcomes.await(orders, wire, receipts))
-                    .print(new FinalStatuses(new Services(system)));
+            return new RequestReport(requests, receipts, OrderOutcomes.await(orders, wire, receipts, progress))
+                    .print(new FinalStatuses(new Services(system), progress));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.paysaga.events.OrderRequested;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.avro.specific.SpecificRecord;
 
 /** Prints how the requests of a file have ended. */
@@ -22,11 +23,14 @@ record RequestReport(List<Outgoing> requests, List<Receipt> receipts, OrderOutco
         var counts = new TreeMap<String, Integer>();
         boolean succeeded = outcomes.failures().isEmpty();
         for (int i = 0; i < requests.size(); i++) {
+            if (i % FinalStatuses.GROUP == 0) {
+                statuses.prepare(placedOrders(i), "waiting for outcomes: " + i + " of " + requests.size());
+            }
             SpecificRecord request = requireNonNull(requests.get(i).event());
             String name = name(request, i + 1);
             String trace = receipts.get(i).traceId();
             if (outcomes.failures().get(trace) instanceof String failure) {
-                Terminal.OUT.println(name + failure);
+                Terminal.OUT.println(name + Terminal.plain(failure));
                 continue;
             }
             if (!outcomes.effective().contains(trace)) {
@@ -49,6 +53,16 @@ record RequestReport(List<Outgoing> requests, List<Receipt> receipts, OrderOutco
                         + (onlyOrders ? " orders" : " requests") + " accepted"
                         + (states.isEmpty() ? "." : ": " + states + "."));
         return succeeded;
+    }
+
+    /** The accepted orders of the group that begins with this request. */
+    private List<OrderRequested> placedOrders(int first) {
+        return IntStream.range(first, Math.min(requests.size(), first + FinalStatuses.GROUP))
+                .filter(i -> !outcomes.failures().containsKey(receipts.get(i).traceId()))
+                .mapToObj(i -> requireNonNull(requests.get(i).event()))
+                .filter(OrderRequested.class::isInstance)
+                .map(OrderRequested.class::cast)
+                .toList();
     }
 
     private static String name(SpecificRecord request, int number) {

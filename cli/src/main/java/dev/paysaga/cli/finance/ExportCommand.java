@@ -2,6 +2,7 @@ package dev.paysaga.cli.finance;
 
 import static dev.paysaga.cli.client.LedgerClient.parameter;
 
+import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +44,7 @@ abstract class ExportCommand extends LedgerCommand {
         try (InputStream report =
                 ledger().download(path + parameter("from", from) + parameter("to", to) + parameter("zone", zone))) {
             if (output == null) {
-                report.transferTo(out);
+                report.transferTo(Terminal.forExport(out));
             } else {
                 save(report, output);
             }

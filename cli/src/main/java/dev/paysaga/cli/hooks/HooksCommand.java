@@ -104,6 +104,8 @@ public final class HooksCommand extends PaysagaCommand {
     private void print(Received webhook) {
         Terminal.OUT.printf(
                 "%s %s%n  %s%n",
-                webhook.problem() == null ? "✓" : "✗ " + webhook.problem(), webhook.id(), webhook.body());
+                webhook.problem() == null ? "✓" : "✗ " + webhook.problem(),
+                Terminal.plain(webhook.id()),
+                webhook.body().replace("\n", "\n  "));
     }
 }

@@ -1,6 +1,7 @@
 package dev.paysaga.cli.reconcile;
 
 import dev.paysaga.cli.command.PaysagaCommand;
+import dev.paysaga.cli.command.ProgressLines;
 import dev.paysaga.cli.command.ServiceOptions;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.InFlight;
@@ -45,7 +46,7 @@ public final class ReconcileCommand extends PaysagaCommand {
     @Override
     public Integer call() {
         Instant from = since == null ? null : since.atStartOfDay().toInstant(ZoneOffset.UTC);
-        var progress = new ProgressLines(System.err::println, System::nanoTime);
+        var progress = new ProgressLines();
         Report report = services.isGiven() || kafka.isGiven()
                 ? Reconciliation.of(services.statements(), kafka.log(), from, progress)
                 : reconcileLocalStack(from, progress);

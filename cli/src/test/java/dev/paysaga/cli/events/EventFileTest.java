@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.paysaga.events.OrderRequested;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.Topics;
+import dev.paysaga.wire.ConfluentWire;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -91,6 +92,10 @@ class EventFileTest {
                 arguments("// orders\n" + FIRST, "line 1: this is not JSON: remove the comment"),
                 arguments("{\"a\":1}\n{\"a\":2}", "line 1: field a is unknown"),
                 arguments("{“merchantId”:\"shop\"}", "line 1: this is not JSON: it has typographic quotation marks"),
+                arguments("\n" + "[".repeat(2000), "line 2: the nesting is too deep"),
+                arguments(
+                        "\n{\"a\":" + "9".repeat(2000) + "}",
+                        "line 2: the nesting is too deep, or a name or number too long"),
                 arguments("\n\n[\"K-1\"]", "line 3: an event is a JSON object"),
                 arguments("\n{\"merchantId\":7}", "line 2: field merchantId: expected a text, found 7"));
     }
@@ -120,10 +125,22 @@ class EventFileTest {
                 .hasMessageContaining("at most 16 MiB are published at once");
     }
 
+    @Test
+    void an_event_that_kafka_would_refuse_is_refused_with_its_line() throws IOException {
+        var input = new InputEvents(
+                Topics.ORDER_REQUESTS, ConfluentWire.of("mock://size"), new RegisteredAvro("mock://size"), null, null);
+        Path file = Files.writeString(
+                folder.resolve("orders.json"), FIRST + "\n" + order("K-2", "ö".repeat(500_000)) + "\n" + SECOND);
+
+        assertThatThrownBy(() -> EventFile.read(file, null, input::read))
+                .hasMessageStartingWith("line 2: the event is larger than");
+    }
+
     private List<String> read(String text, Charset charset) throws IOException {
         var json = new JsonEvents(new PaymentSaga());
         Path file = Files.write(folder.resolve("orders.json"), text.getBytes(charset));
         return EventFile.read(file, null, event -> (OrderRequested) json.read(Topics.ORDER_REQUESTS, event)).stream()
+                .map(EventFile.Entry::event)
                 .map(order -> order.getOutTradeNo() + " "
                         + order.getLines().getFirst().getSku())
                 .toList();

@@ -38,10 +38,10 @@ class TailLineTest {
     void a_line_is_published_with_the_same_value_key_id_and_source(String topic, byte firstByte, String event)
             throws Exception {
         MockSchemaRegistry.getClientForScope(scope).register("parcels-com.example.Parcel", new AvroSchema(PARCEL));
-        var input = new InputEvents(topic, avro, null, null);
+        var input = new InputEvents(topic, wire, avro, null, null);
         var fields = (ObjectNode) JsonEvents.JSON.readTree(event);
         Outgoing first = input.read(topic.equals("ops.events") ? fields.put("type", "SagaStuck") : fields);
-        byte[] value = first.value().apply(wire);
+        byte[] value = first.value();
         var record = new ConsumerRecord<>(topic, 0, 0, new byte[] {'k'}, value);
         record.headers().add("own", new byte[] {'x'});
 
@@ -64,7 +64,7 @@ class TailLineTest {
 
         assertThat(value).startsWith(firstByte);
         assertThat(line.get("event")).hasToString(event);
-        assertThat(copy.value().apply(wire)).isEqualTo(value);
+        assertThat(copy.value()).isEqualTo(value);
         assertThat(copy.key()).isEqualTo("k");
         assertThat(copy.headers())
                 .containsAllEntriesOf(Map.of(
@@ -85,7 +85,7 @@ class TailLineTest {
         var line = (ObjectNode) JsonEvents.JSON.readTree("""
                 {"id": null, "source": "", "type": "RefundOrder", "event": {"merchantId": "m", "outTradeNo": "1", "refundNo": "R", "all": true}}""");
 
-        assertThatThrownBy(() -> new InputEvents("order.requests", avro, null, null).read(line))
+        assertThatThrownBy(() -> new InputEvents("order.requests", wire, avro, null, null).read(line))
                 .hasMessageContaining("would be decided again");
     }
 }

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** The options with which {@code reconcile} and {@code restore-check} reach a deployed system. */
 class DeployedSystemTest {
@@ -98,6 +97,18 @@ class DeployedSystemTest {
         assertThat(errors.toString()).contains(message).doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8, 0, ''", "UTF-16, 0, ''", "ISO-8859-1, 2, 'line 1: the text is not UTF-8'"})
+    void options_can_be_in_a_file(Charset charset, int code, String message) throws IOException {
+        String options = "# für Köln\r\n--service " + expand("ALL") + "\r\n--token-file '" + file + "'\r\n";
+        Files.writeString(folder.resolve("file.options"), options, charset);
+
+        assertThat(run("restore-check account @FILE.options"))
+                .as(errors::toString)
+                .isEqualTo(code);
+        assertThat(errors.toString()).contains(message);
+    }
+
     @Test
     void a_malformed_kafka_login_is_reported_and_not_printed() throws IOException {
         Files.writeString(folder.resolve("file.properties"), """
@@ -112,14 +123,16 @@ class DeployedSystemTest {
     }
 
     private int run(String command) {
+        String[] words = Stream.of(command.split(" ")).map(this::expand).toArray(String[]::new);
+        return Main.commandLine().setErr(new PrintWriter(errors, true)).execute(words);
+    }
+
+    private String expand(String word) {
         String all = Statements.SERVICES.stream()
                 .map(name -> name + "=http://HOST/" + name)
                 .collect(Collectors.joining(","));
-        String[] words = Stream.of(command.split(" "))
-                .map(word -> word.replace("ALL", all)
-                        .replace("HOST", "127.0.0.1:" + gateway.getAddress().getPort())
-                        .replace("FILE", file.toString()))
-                .toArray(String[]::new);
-        return new CommandLine(Main.class).setErr(new PrintWriter(errors, true)).execute(words);
+        return word.replace("ALL", all)
+                .replace("HOST", "127.0.0.1:" + gateway.getAddress().getPort())
+                .replace("FILE", file.toString());
     }
 }

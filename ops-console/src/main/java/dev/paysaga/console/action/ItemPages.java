@@ -8,7 +8,6 @@ import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.page.Cursor;
-import dev.paysaga.console.page.MergedList;
 import dev.paysaga.console.page.MergedList.Row;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
@@ -66,9 +65,9 @@ public abstract class ItemPages<T> {
     }
 
     /** Reads a page of the list from one service, or from all if {@code service} is empty. */
-    protected <P> List<Reply<P>> ask(String service, String status, Query filter, Cursor cursor, Class<P> type) {
-        String path = kind.resource()
-                + filter.with("limit", MergedList.SIZE).with("status", status.equals("ALL") ? "" : status);
+    protected <P> List<Reply<P>> ask(
+            String service, String status, Query filter, Cursor cursor, int size, Class<P> type) {
+        String path = kind.resource() + filter.with("limit", size).with("status", status.equals("ALL") ? "" : status);
         List<String> asked = services.services().stream()
                 .filter(name -> service.isEmpty() || service.equals(name))
                 .toList();

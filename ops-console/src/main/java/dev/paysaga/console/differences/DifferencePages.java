@@ -89,7 +89,7 @@ public class DifferencePages {
                 .column("currency", RecordedDifference::currency)
                 .column("detail", RecordedDifference::detail)
                 .column("work order opened", RecordedDifference::reportedAt)
-                .column("reference", row -> index.reference(row.about()))
+                .column("reference", row -> row.about(), index::references)
                 .read();
     }
 

@@ -293,7 +293,7 @@ public class LedgerPages {
                 .column("work order", TransferItem::workOrderId)
                 .column("decided by", TransferItem::actor)
                 .column("provider id", TransferItem::providerRef)
-                .column("reference", row -> index.reference(row.orderId()))
+                .column("reference", row -> row.orderId(), index::references)
                 .read();
     }
 

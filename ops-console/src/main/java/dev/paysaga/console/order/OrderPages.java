@@ -175,10 +175,12 @@ public class OrderPages {
                 ParkedEventItem.Page.class,
                 operator.token());
         WebhookDeliveryItem.Page deliveries = deliveries(statement, operator);
-        MergedList<WorkOrderItem> orders = MergedList.workOrders(workOrders.join(), Cursor.parse(null));
+        MergedList<WorkOrderItem> orders =
+                MergedList.workOrders(workOrders.join(), Cursor.parse(null), MergedList.SIZE);
         var parkedReplies = new ArrayList<>(parkedRejections(statement, operator));
         parkedReplies.addAll(parkedEvents.join());
-        MergedList<ParkedEventItem> events = MergedList.parkedEvents(parkedReplies, Cursor.parse(null));
+        MergedList<ParkedEventItem> events =
+                MergedList.parkedEvents(parkedReplies, Cursor.parse(null), MergedList.SIZE);
         Standing standing = standing(statement, orders.rows(), events.rows());
         Map<UUID, Integer> redeliveries = recorded.redeliveries(id.toString());
         Set<SagaHistory.Parked> parked = events.rows().stream()

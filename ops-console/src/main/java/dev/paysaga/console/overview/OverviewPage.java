@@ -205,7 +205,7 @@ public class OverviewPage {
     }
 
     private List<Parked> firstParked(List<Reply<ParkedEventItem.Page>> replies) {
-        return MergedList.parkedEvents(replies, Cursor.parse(null)).rows().stream()
+        return MergedList.parkedEvents(replies, Cursor.parse(null), MergedList.SIZE).rows().stream()
                 .limit(LATEST)
                 .map(row ->
                         new Parked(row.service(), row.item(), number(row.item().key())))

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.View;
 
@@ -80,7 +81,9 @@ public final class CsvFile implements View {
 
         private final String name;
         private final Source<T> source;
-        private final Map<String, Function<T, @Nullable Object>> values = new LinkedHashMap<>();
+
+        /** Each column is given the whole page first. */
+        private final Map<String, Function<List<T>, Function<T, @Nullable Object>>> values = new LinkedHashMap<>();
 
         private Columns(String name, Source<T> source) {
             this.name = name;
@@ -88,7 +91,19 @@ public final class CsvFile implements View {
         }
 
         public Columns<T> column(String heading, Function<T, @Nullable Object> value) {
-            values.put(heading, value);
+            values.put(heading, page -> value);
+            return this;
+        }
+
+        /** A column whose values are looked up by an id, once for each page. */
+        public Columns<T> column(
+                String heading, Function<T, @Nullable UUID> id, Function<List<UUID>, Map<UUID, String>> lookup) {
+            values.put(heading, page -> {
+                Map<UUID, String> found = lookup.apply(page.stream()
+                        .<UUID>flatMap(row -> Stream.ofNullable(id.apply(row)))
+                        .toList());
+                return row -> id.apply(row) instanceof UUID known ? found.get(known) : null;
+            });
             return this;
         }
 
@@ -100,13 +115,17 @@ public final class CsvFile implements View {
         }
     }
 
-    private <T> void add(Source<T> source, @Nullable String after, Collection<Function<T, @Nullable Object>> values) {
+    private <T> void add(
+            Source<T> source,
+            @Nullable String after,
+            Collection<Function<List<T>, Function<T, @Nullable Object>>> columns) {
         Part<T> part = source.read(after);
+        var values = columns.stream().map(column -> column.apply(part.rows())).toList();
         for (T item : part.rows()) {
             row(values.stream().map(value -> value.apply(item)).toArray());
         }
         part.missing().forEach(reply -> incomplete(reply.service() + " " + reply.problem()));
-        rest = part.next() == null || !part.missing().isEmpty() ? null : () -> add(source, part.next(), values);
+        rest = part.next() == null || !part.missing().isEmpty() ? null : () -> add(source, part.next(), columns);
     }
 
     /** Ends the file with a line that says why rows are missing. */

@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * One page of a list over several services, oldest first.
  *
- * @param rows at most {@link #SIZE}
+ * @param rows at most {@link #SIZE} for a page, and {@link #FILE_SIZE} for a file
  * @param next the cursor of the next page; null if this is the last one
  * @param missing services that did not answer, with the reason; their rows are not in the list
  */
 public record MergedList<T>(List<Row<T>> rows, @Nullable String next, List<Reply<?>> missing) {
 
     public static final int SIZE = 50;
+
+    /** The most rows that a service returns at once. */
+    public static final int FILE_SIZE = 200;
 
     /** A row, and the service that has it. */
     public record Row<T>(String service, T item) {}
@@ -36,6 +39,7 @@ public record MergedList<T>(List<Row<T>> rows, @Nullable String next, List<Reply
     static <P, T> MergedList<T> of(
             List<Reply<P>> replies,
             Cursor cursor,
+            int size,
             Function<P, List<T>> items,
             Function<P, Boolean> hasMore,
             Function<T, UUID> id,
@@ -50,7 +54,7 @@ public record MergedList<T>(List<Row<T>> rows, @Nullable String next, List<Reply
             }
         }
         all.sort(Comparator.comparing(row -> Objects.requireNonNullElse(time.apply(row.item()), Instant.MAX)));
-        List<Row<T>> shown = all.stream().limit(SIZE).toList();
+        List<Row<T>> shown = all.stream().limit(size).toList();
         boolean last = shown.size() == all.size() && !more;
         List<Map.Entry<String, UUID>> ids = shown.stream()
                 .map(row -> Map.entry(row.service(), id.apply(row.item())))
@@ -64,20 +68,24 @@ public record MergedList<T>(List<Row<T>> rows, @Nullable String next, List<Reply
                         .toList());
     }
 
-    public static MergedList<WorkOrderItem> workOrders(List<Reply<WorkOrderItem.Page>> replies, Cursor cursor) {
+    public static MergedList<WorkOrderItem> workOrders(
+            List<Reply<WorkOrderItem.Page>> replies, Cursor cursor, int size) {
         return of(
                 replies,
                 cursor,
+                size,
                 WorkOrderItem.Page::workOrders,
                 WorkOrderItem.Page::hasMore,
                 WorkOrderItem::id,
                 WorkOrderItem::openedAt);
     }
 
-    public static MergedList<ParkedEventItem> parkedEvents(List<Reply<ParkedEventItem.Page>> replies, Cursor cursor) {
+    public static MergedList<ParkedEventItem> parkedEvents(
+            List<Reply<ParkedEventItem.Page>> replies, Cursor cursor, int size) {
         return of(
                 replies,
                 cursor,
+                size,
                 ParkedEventItem.Page::parkedEvents,
                 ParkedEventItem.Page::hasMore,
                 ParkedEventItem::id,

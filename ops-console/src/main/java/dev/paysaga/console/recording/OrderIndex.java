@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -192,9 +193,16 @@ public final class OrderIndex {
         return jdbc.query(ORDERS + " where order_id = ?", ROW, orderId).stream().findFirst();
     }
 
-    /** Null if the id is not that of an order with a reference. */
-    public @Nullable String reference(@Nullable UUID id) {
-        return id == null ? null : find(id).map(SeenOrder::reference).orElse(null);
+    /** The references of those of these orders that have one. */
+    public Map<UUID, String> references(List<UUID> ids) {
+        var references = new HashMap<UUID, String>();
+        for (SeenOrder order :
+                jdbc.query(ORDERS + " where order_id = any(?)", ROW, (Object) ids.toArray(UUID[]::new))) {
+            if (order.reference() != null) {
+                references.put(order.orderId(), order.reference());
+            }
+        }
+        return references;
     }
 
     /**

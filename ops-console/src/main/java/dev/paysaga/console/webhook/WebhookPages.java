@@ -136,7 +136,7 @@ public class WebhookPages extends ItemPages<Details> {
                 .column("problem", WebhookDeliveryItem::lastProblem)
                 .column("created", WebhookDeliveryItem::createdAt)
                 .column("ended", WebhookDeliveryItem::finishedAt)
-                .column("reference", row -> index.reference(row.orderId()))
+                .column("reference", row -> row.orderId(), index::references)
                 .read();
     }
 

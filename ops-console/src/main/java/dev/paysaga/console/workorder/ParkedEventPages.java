@@ -97,14 +97,14 @@ public class ParkedEventPages extends ItemPages<ParkedEventItem> {
         if (csv) {
             return file(filter);
         }
-        MergedList<ParkedEventItem> merged = read(filter, after);
+        MergedList<ParkedEventItem> merged = read(filter, after, MergedList.SIZE);
         return pages.show(
                 "parkedEvents",
                 new ListContent(filter, services.services(), merged.rows(), merged.next(), merged.missing()));
     }
 
     private CsvFile file(Filter filter) {
-        return CsvFile.of("parked-events", after -> Part.of(read(filter, after)))
+        return CsvFile.of("parked-events", after -> Part.of(read(filter, after, MergedList.FILE_SIZE)))
                 .column("id", row -> row.item().id())
                 .column("service", Row::service)
                 .column("event", row -> row.item().shortType())
@@ -121,11 +121,11 @@ public class ParkedEventPages extends ItemPages<ParkedEventItem> {
                 .read();
     }
 
-    private MergedList<ParkedEventItem> read(Filter filter, @Nullable String after) {
+    private MergedList<ParkedEventItem> read(Filter filter, @Nullable String after, int size) {
         Cursor cursor = Cursor.parse(after);
         Query query = new Query().with("topic", filter.topic()).with("key", filter.key());
         return MergedList.parkedEvents(
-                ask(filter.service(), filter.status(), query, cursor, ParkedEventItem.Page.class), cursor);
+                ask(filter.service(), filter.status(), query, cursor, size, ParkedEventItem.Page.class), cursor, size);
     }
 
     @GetMapping("/{service}/{id}")

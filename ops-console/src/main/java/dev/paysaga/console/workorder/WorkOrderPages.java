@@ -162,7 +162,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
         if (csv) {
             return file(filter);
         }
-        MergedList<WorkOrderItem> merged = read(filter, after);
+        MergedList<WorkOrderItem> merged = read(filter, after, MergedList.SIZE);
         return pages.show(
                 "workOrders",
                 new ListContent(
@@ -178,7 +178,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
     }
 
     private CsvFile file(Filter filter) {
-        return CsvFile.of("work-orders", after -> Part.of(read(filter, after)))
+        return CsvFile.of("work-orders", after -> Part.of(read(filter, after, MergedList.FILE_SIZE)))
                 .column("id", row -> row.item().id())
                 .column("service", Row::service)
                 .column("kind", row -> row.item().kind())
@@ -195,7 +195,7 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 .column("decided", row -> row.item().resolvedAt())
                 .column("note", row -> row.item().note())
                 .column("amount", row -> majorUnits(row.item()))
-                .column("reference", row -> index.reference(row.item().about()))
+                .column("reference", row -> row.item().about(), index::references)
                 .read();
     }
 
@@ -205,11 +205,11 @@ public class WorkOrderPages extends ItemPages<WorkOrderItem> {
                 : Amounts.majorUnits(order.amount(), order.currency());
     }
 
-    private MergedList<WorkOrderItem> read(Filter filter, @Nullable String after) {
+    private MergedList<WorkOrderItem> read(Filter filter, @Nullable String after, int size) {
         Cursor cursor = Cursor.parse(after);
         Query query = new Query().with("kind", filter.kind()).with("merchantId", filter.merchantId());
         return MergedList.workOrders(
-                ask(filter.service(), filter.status(), query, cursor, WorkOrderItem.Page.class), cursor);
+                ask(filter.service(), filter.status(), query, cursor, size, WorkOrderItem.Page.class), cursor, size);
     }
 
     /** The money of these work orders, formatted: one sum per currency. */

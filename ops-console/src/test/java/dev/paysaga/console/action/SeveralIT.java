@@ -10,6 +10,8 @@ import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.testkit.TestTokens;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.awaitility.Awaitility;
@@ -131,6 +133,30 @@ class SeveralIT extends PagesServer {
 
         assertThat(next).startsWith("/work-orders?service=console&after=");
         assertThat(browser.get(next).body()).contains("<caption>1 work order<").doesNotContain("Next page");
+    }
+
+    @Test
+    void a_file_has_each_row_of_a_long_list_once_with_the_reference_of_its_order() throws Exception {
+        var ids = new ArrayList<UUID>();
+        for (int i = 0; i <= MergedList.FILE_SIZE; i++) {
+            ids.add(openMoney(i + 1));
+        }
+        jdbc.update("""
+                insert into orders_seen (order_id, merchant_id, out_trade_no, reference) values (?, 'm', 'K-1', 'INV-1')
+                """, ids.getLast());
+
+        List<String> rows = browser.get("/work-orders?csv=true&service=console")
+                .body()
+                .lines()
+                .skip(1)
+                .toList();
+
+        assertThat(rows).map(row -> UUID.fromString(row.substring(0, 36))).containsExactlyInAnyOrderElementsOf(ids);
+        assertThat(rows)
+                .filteredOn(row -> row.endsWith(",INV-1"))
+                .singleElement()
+                .asString()
+                .startsWith(ids.getLast() + ",");
     }
 
     @Test

@@ -48,6 +48,7 @@ class MergedListTest {
         return MergedList.of(
                 List.of(first, second),
                 cursor,
+                MergedList.SIZE,
                 items -> items,
                 items -> items.size() == MergedList.SIZE,
                 Item::id,

@@ -1,4 +1,4 @@
-package dev.paysaga.cli.reconcile;
+package dev.paysaga.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.paysaga.cli.reconcile;
+package dev.paysaga.cli.command;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Reports the progress of a long command in plain lines, which suit both a terminal and a log. A command that ends quickly prints
  * nothing, and lines become rarer the longer it runs.
  */
-final class ProgressLines implements Consumer<String> {
+public final class ProgressLines implements Consumer<String> {
 
     private static final long SHORTEST_GAP = Duration.ofSeconds(2).toNanos();
     private static final long LONGEST_GAP = Duration.ofMinutes(1).toNanos();
@@ -22,6 +22,11 @@ final class ProgressLines implements Consumer<String> {
     private final LongSupplier nanoTime;
     private final long began;
     private long next = SHORTEST_GAP;
+
+    /** Prints to standard error. */
+    public ProgressLines() {
+        this(Terminal.ERR::println, System::nanoTime);
+    }
 
     ProgressLines(Consumer<String> out, LongSupplier nanoTime) {
         this.out = out;

@@ -1,0 +1,98 @@
+package dev.paysaga.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.HexFormat;
+import org.apache.commons.io.output.WriterOutputStream;
+
+/**
+ * Prints UTF-8 in which the characters that control a terminal or the direction of text are escaped as in JSON. Tabs and line ends stay.
+ * JSON keeps its meaning, because it has such characters only within strings.
+ */
+final class EscapingStream extends PrintStream {
+
+    private final PrintStream target;
+
+    EscapingStream(PrintStream target) {
+        super(decoding(new Escaper(new OutputStreamWriter(target, UTF_8))), true, UTF_8);
+        this.target = target;
+    }
+
+    private static OutputStream decoding(Writer text) {
+        try {
+            return WriterOutputStream.builder()
+                    .setWriter(text)
+                    .setCharset(UTF_8)
+                    .get();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public boolean checkError() {
+        return super.checkError() || target.checkError();
+    }
+
+    private static final class Escaper extends Writer {
+
+        private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+        private final Writer out;
+
+        /** A carriage return is held back: unless a line feed follows, it overwrites the line. */
+        private boolean afterReturn;
+
+        Escaper(Writer out) {
+            this.out = out;
+        }
+
+        @Override
+        public void write(char[] text, int offset, int length) throws IOException {
+            var safe = new StringBuilder(length);
+            for (int i = offset; i < offset + length; i++) {
+                char c = text[i];
+                if (afterReturn) {
+                    safe.append(c == '\n' ? "\r" : escaped('\r'));
+                }
+                afterReturn = c == '\r';
+                if (!isControl(c)) {
+                    safe.append(c);
+                } else if (!afterReturn) {
+                    safe.append(escaped(c));
+                }
+            }
+            out.append(safe);
+        }
+
+        /** C0, DEL, C1, the line and paragraph separators, and Unicode's Bidi_Control. */
+        private static boolean isControl(char c) {
+            return (Character.isISOControl(c) && c != '\n' && c != '\t')
+                    || c == 0x061C
+                    || c == 0x200E
+                    || c == 0x200F
+                    || (c >= 0x2028 && c <= 0x202E)
+                    || (c >= 0x2066 && c <= 0x2069);
+        }
+
+        private static String escaped(char c) {
+            return "\\u" + HEX.toHexDigits(c);
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+
+        @Override
+        public void close() throws IOException {
+            out.close();
+        }
+    }
+}
