@@ -44,6 +44,17 @@
 <p><label>Type <strong>${event.shortType()}</strong> to confirm <input name="type" required autocomplete="off" spellcheck="false"></label></p>
 <p><button class="danger">Skip</button></p>
 </form>
+@if(event.alike() > 1)
+<form class="card" method="post" action="${frame.root()}/parked-events/${page.service()}/${event.id().toString()}">
+<h3>Skip all like this</h3>
+<p>${Text.count(event.alike(), "record")} in ${event.topic()} cannot be read for the same reason. ${page.service()} will never handle them, and then handles any events queued behind them. Their work order stays open.</p>
+@template.part.formFields(frame = frame)
+<input type="hidden" name="key" value="${frame.newKey()}">
+<input type="hidden" name="action" value="SKIP_ALIKE">
+<p><label>Type <strong>${event.shortType()}</strong> to skip them all <input name="type" required autocomplete="off" spellcheck="false"></label></p>
+<p><button class="danger">Skip all</button></p>
+</form>
+@endif
 </div>
 @endif
 @endif

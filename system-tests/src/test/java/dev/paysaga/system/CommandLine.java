@@ -152,6 +152,10 @@ final class CommandLine {
     }
 
     /** The folder in which a process of the stack keeps its data. */
+    Path log(String process) {
+        return state.resolve("logs").resolve(process + ".log");
+    }
+
     Path data(String process) {
         return state.resolve("data").resolve(process);
     }

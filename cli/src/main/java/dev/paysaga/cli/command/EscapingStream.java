@@ -2,13 +2,13 @@ package dev.paysaga.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paysaga.wire.internal.ControlCharacters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.util.HexFormat;
 import org.apache.commons.io.output.WriterOutputStream;
 
 /**
@@ -42,8 +42,6 @@ final class EscapingStream extends PrintStream {
 
     private static final class Escaper extends Writer {
 
-        private static final HexFormat HEX = HexFormat.of().withUpperCase();
-
         private final Writer out;
 
         /** A carriage return is held back: unless a line feed follows, it overwrites the line. */
@@ -59,30 +57,16 @@ final class EscapingStream extends PrintStream {
             for (int i = offset; i < offset + length; i++) {
                 char c = text[i];
                 if (afterReturn) {
-                    safe.append(c == '\n' ? "\r" : escaped('\r'));
+                    safe.append(c == '\n' ? "\r" : ControlCharacters.escape('\r'));
                 }
                 afterReturn = c == '\r';
-                if (!isControl(c)) {
+                if (c == '\n' || !ControlCharacters.includes(c)) {
                     safe.append(c);
                 } else if (!afterReturn) {
-                    safe.append(escaped(c));
+                    safe.append(ControlCharacters.escape(c));
                 }
             }
             out.append(safe);
-        }
-
-        /** C0, DEL, C1, the line and paragraph separators, and Unicode's Bidi_Control. */
-        private static boolean isControl(char c) {
-            return (Character.isISOControl(c) && c != '\n' && c != '\t')
-                    || c == 0x061C
-                    || c == 0x200E
-                    || c == 0x200F
-                    || (c >= 0x2028 && c <= 0x202E)
-                    || (c >= 0x2066 && c <= 0x2069);
-        }
-
-        private static String escaped(char c) {
-            return "\\u" + HEX.toHexDigits(c);
         }
 
         @Override

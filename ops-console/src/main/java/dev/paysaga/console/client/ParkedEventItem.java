@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
  * @param bytes the first bytes in Base64, if the event cannot be decoded
  * @param unreadable why it cannot be decoded
  * @param behind how many events of its key wait behind it
+ * @param alike how many unreadable records with its topic and cause wait, including itself
  */
 public record ParkedEventItem(
         UUID id,
@@ -34,7 +35,8 @@ public record ParkedEventItem(
         @Nullable JsonNode payload,
         @Nullable String bytes,
         @Nullable String unreadable,
-        long behind) {
+        long behind,
+        long alike) {
 
     public boolean isWaiting() {
         return status.equals("PARKED") || status.equals("QUEUED");

@@ -67,7 +67,8 @@ public class ParkedEventPages extends ItemPages<ParkedEventItem> {
     /** What an operator can do about an event. */
     public enum Release {
         REDRIVE,
-        SKIP
+        SKIP,
+        SKIP_ALIKE
     }
 
     /**
@@ -196,7 +197,7 @@ public class ParkedEventPages extends ItemPages<ParkedEventItem> {
     @Override
     protected @Nullable String refusal(List<ParkedEventItem> events, String action, String typed) {
         String type = events.getFirst().shortType();
-        return Release.valueOf(action) == Release.SKIP && !typed.strip().equalsIgnoreCase(type)
+        return Release.valueOf(action) != Release.REDRIVE && !typed.strip().equalsIgnoreCase(type)
                 ? "To confirm, type the event's type: " + type + "."
                 : null;
     }
@@ -204,10 +205,16 @@ public class ParkedEventPages extends ItemPages<ParkedEventItem> {
     @Override
     protected Plan plan(UUID key, Row<ParkedEventItem> row, String action, String note) {
         ParkedEventItem event = row.item();
-        String path = KIND.resource() + "/" + event.id() + "/" + action.toLowerCase(Locale.ROOT);
-        String title = (Release.valueOf(action) == Release.SKIP ? "Skip " : "Redrive ") + event.shortType();
+        String path = KIND.resource() + "/" + event.id() + "/"
+                + action.toLowerCase(Locale.ROOT).replace('_', '-');
+        Release release = Release.valueOf(action);
+        String title = switch (release) {
+            case REDRIVE -> "Redrive " + event.shortType();
+            case SKIP -> "Skip " + event.shortType();
+            case SKIP_ALIKE -> "Skip all unreadable records like this in " + event.topic();
+        };
         // A skip also releases the queued events.
-        UUID skipped = Release.valueOf(action) == Release.SKIP ? event.id() : null;
+        UUID skipped = release == Release.REDRIVE ? null : event.id();
         return new Plan(
                 new Command(key, row.service(), path, "", event.id(), title, note),
                 redrives.of(row.service(), event.key(), event.topic(), skipped));

@@ -6,6 +6,7 @@ import dev.paysaga.console.fixture.LedgerServer;
 import dev.paysaga.console.fixture.PageClient;
 import dev.paysaga.testkit.TestTokens;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,19 @@ class RedriveIT extends LedgerServer {
         browser.submit(page, "value=\"SKIP\"", Map.of("type", "RefundRequested"));
 
         assertThat(LEDGER.posts).hasSize(1);
+    }
+
+    @Test
+    void unreadable_records_with_one_cause_are_skipped_together() throws Exception {
+        assertThat(browser.get("/parked-events/account/" + event).body()).doesNotContain("Skip all");
+        LEDGER.parked.keySet().retainAll(Set.of(event));
+        LEDGER.parked.replaceAll((id, parked) -> parked.replace("\"status\"", "\"alike\": 20000, \"status\""));
+        String page = browser.get("/parked-events/account/" + event).body();
+        assertThat(page).contains("20,000 records");
+
+        browser.submit(page, "value=\"SKIP_ALIKE\"", Map.of("type", "RefundRequested"));
+
+        assertThat(LEDGER.posts).singleElement().asString().contains(event + "/skip-alike");
     }
 
     @Test

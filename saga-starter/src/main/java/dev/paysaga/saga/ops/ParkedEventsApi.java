@@ -64,7 +64,7 @@ class ParkedEventsApi {
     @ApiOperation("Shows a parked event with its content")
     Detail get(@PathVariable UUID id) {
         ParkedEvent event = events.find(id).orElseThrow(() -> Problem.notFound("Parked event " + id));
-        return Detail.of(event, payloads.read(event.payload()), events.behind(event));
+        return Detail.of(event, payloads.read(event.payload()), events.behind(event), events.alike(event));
     }
 
     /** An event that was redriven before is answered again. */
@@ -87,6 +87,25 @@ class ParkedEventsApi {
     Released skip(@PathVariable UUID id, Caller caller) {
         properties.requireMoneyScope(caller);
         return released(id, Status.SKIPPED, events.skip(view(id).id(), caller.subject()));
+    }
+
+    /** Records that arrive meanwhile stay parked. The work order stays open. */
+    @PostMapping("/{id}/skip-alike")
+    @PreAuthorize(OPS)
+    @ApiOperation(
+            value = "Skips all unreadable records with the topic and cause of this one",
+            problems = "409 parked-event-is-single")
+    Skipped skipAlike(@PathVariable UUID id, Caller caller) {
+        properties.requireMoneyScope(caller);
+        ParkedEvent event = events.find(id).orElseThrow(() -> Problem.notFound("Parked event " + id));
+        if (event.cause() == null) {
+            throw Problem.of(
+                            HttpStatus.CONFLICT,
+                            "parked-event-is-single",
+                            "Parked event " + id + " shares its cause with no other. Redrive or skip it alone.")
+                    .with("parkedEventId", id);
+        }
+        return new Skipped(events.skipAlike(event, caller.subject()));
     }
 
     private Released released(UUID id, Status wanted, Release release) {
@@ -134,6 +153,9 @@ class ParkedEventsApi {
     /** @param handled how many events were processed now, including those behind it */
     record Released(View parkedEvent, int handled) {}
 
+    /** @param skipped how many records were skipped now */
+    record Skipped(long skipped) {}
+
     /** A parked event without payload and headers, which may hold personal data. */
     record View(
             UUID id,
@@ -176,6 +198,7 @@ class ParkedEventsApi {
      * @param bytes the first bytes of the record in Base64; null if the event can be decoded
      * @param unreadable why the event cannot be decoded; null if it can
      * @param behind how many events of its key wait behind it
+     * @param alike how many unreadable records with its topic and cause wait, including itself
      */
     record Detail(
             UUID id,
@@ -195,9 +218,10 @@ class ParkedEventsApi {
             @Nullable Map<String, Object> payload,
             @Nullable String bytes,
             @Nullable String unreadable,
-            long behind) {
+            long behind,
+            long alike) {
 
-        static Detail of(ParkedEvent event, Payload payload, long behind) {
+        static Detail of(ParkedEvent event, Payload payload, long behind, long alike) {
             return new Detail(
                     event.id(),
                     event.consumer(),
@@ -216,7 +240,8 @@ class ParkedEventsApi {
                     payload.json(),
                     payload.bytes(),
                     payload.unreadable(),
-                    behind);
+                    behind,
+                    alike);
         }
     }
 }

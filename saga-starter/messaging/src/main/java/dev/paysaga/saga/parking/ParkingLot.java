@@ -6,6 +6,7 @@ import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.saga.workorder.WorkOrders;
+import dev.paysaga.wire.internal.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -122,7 +123,7 @@ public final class ParkingLot {
                 "Queued {}{} (key {}) behind a parked event of its key",
                 events.getFirst().place(),
                 events.size() == 1 ? "" : " and " + (events.size() - 1) + " more",
-                queue.key()));
+                ControlCharacters.escape(queue.key())));
     }
 
     static void reportCause(ParkedEvent first) {
@@ -135,11 +136,11 @@ public final class ParkingLot {
         log.error(
                 "Parked {} (key {}, {}, event {}) as {}: {}. {}",
                 event.place(),
-                event.hasKey() ? event.key() : "none",
-                event.eventType(),
+                event.hasKey() ? ControlCharacters.escape(event.key()) : "none",
+                ControlCharacters.escape(event.eventType()),
                 event.eventId(),
                 event.id(),
-                event.reason(),
+                ControlCharacters.escape(event.reason()),
                 advice);
     }
 

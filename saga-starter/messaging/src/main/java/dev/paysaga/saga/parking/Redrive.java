@@ -3,6 +3,7 @@ package dev.paysaga.saga.parking;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.parking.ParkedEvents.Outcome;
 import dev.paysaga.saga.parking.ParkedEvents.Release;
+import dev.paysaga.wire.internal.ControlCharacters;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.Objects;
@@ -130,7 +131,11 @@ final class Redrive {
         table.close(head, Status.REDRIVEN, actor);
         workOrders.close(head, actor);
         log.atLevel(head.cause() == null ? Level.INFO : Level.DEBUG)
-                .log("Redrove {} (key {}), parked as {}", head.place(), head.key(), head.id());
+                .log(
+                        "Redrove {} (key {}), parked as {}",
+                        head.place(),
+                        ControlCharacters.escape(head.key()),
+                        head.id());
         return Step.next(table.promoteNext(head));
     }
 
