@@ -98,10 +98,21 @@ class ReleasedLibrariesIT {
     }
 
     @Test
-    void the_bookshop_of_the_last_release_passes_its_tests_unchanged() throws IOException {
+    void the_bookshop_of_the_last_release_passes_its_tests_after_the_upgrade_steps() throws IOException {
         Path released = Release.last().extractTo(folder.resolve("released-bookshop"));
         // The bookshop takes the version of the libraries from its parent.
         Files.copy(Repository.ROOT.resolve("pom.xml"), released.resolve("pom.xml"), REPLACE_EXISTING);
+        // The application itself needs no step. Some tests relied on the former default, or set the removed explicit-saves.
+        Path tests = released.resolve("examples/bookshop/after/src/test/java/dev/example/bookshop");
+        for (String test : List.of("IdempotentPurchaseIT", "TransactionManagerIT")) {
+            replace(tests.resolve(test + ".java"), "(idempotency.transactions\", )\"\"", "$1\"request\"");
+        }
+        for (String test : List.of("RequestTransactionIT", "TransactionManagerIT")) {
+            replace(tests.resolve(test + ".java"), ".*properties.put.*explicit-saves.*", "");
+        }
+        String disabled = "@org.junit.jupiter.api.Disabled(\"tests explicit-saves\") $0";
+        replace(tests.resolve("ExplicitSavesIT.java"), "final class ExplicitSavesIT", disabled);
+        replace(tests.resolve("TransactionManagerIT.java"), "void a_subclass_stops_the_start", disabled);
 
         String output = asUser("--file", released + "/examples/bookshop/after", "verify", "-Dsuite=starter");
 
@@ -160,6 +171,11 @@ class ReleasedLibrariesIT {
                 paysaga.compose("down", "--volumes");
             }
         }
+    }
+
+    private static void replace(Path file, String pattern, String replacement) throws IOException {
+        assertThat(Files.readString(file)).containsPattern(pattern);
+        Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
     }
 
     private static ServiceGuide guide(CommandLine paysaga) {

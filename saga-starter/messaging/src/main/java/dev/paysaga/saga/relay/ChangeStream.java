@@ -78,8 +78,8 @@ final class ChangeStream implements AutoCloseable {
     }
 
     static ChangeStream start(
-            RelayDatabase database, Publication publication, RelayProperties properties, RelayTerm term) {
-        var stream = new ChangeStream(settings(database, publication, properties), term);
+            RelayDatabase database, Publication publication, ReplicationSlot slot, RelayProperties properties, RelayTerm term) {
+        var stream = new ChangeStream(settings(database, publication, slot, properties), term);
         Thread.ofPlatform().daemon().name("outbox-relay-engine").start(stream::run);
         return stream;
     }
@@ -94,7 +94,7 @@ final class ChangeStream implements AutoCloseable {
      * nothing there.
      */
     static void warmUp(RelayDatabase database, Publication publication, RelayProperties properties) {
-        Properties settings = settings(database, publication, properties);
+        Properties settings = settings(database, publication, publication.slot(properties), properties);
         try {
             var neverRun = engine(settings, reason -> {});
             Map<String, String> asText = settings.stringPropertyNames().stream()
@@ -202,7 +202,7 @@ final class ChangeStream implements AutoCloseable {
         }
     }
 
-    private static Properties settings(RelayDatabase database, Publication publication, RelayProperties properties) {
+    private static Properties settings(RelayDatabase database, Publication publication, ReplicationSlot slot, RelayProperties properties) {
         var settings = new Properties();
         settings.put("name", "paysaga-outbox-relay");
         settings.put("connector.class", OutboxConnector.class.getName());
@@ -218,7 +218,7 @@ final class ChangeStream implements AutoCloseable {
         database.encryption().forEach((name, value) -> settings.put("database." + name, value));
 
         settings.put("plugin.name", "pgoutput");
-        settings.put("slot.name", publication.slot(properties).name());
+        settings.put("slot.name", slot.name());
         // Debezium creates the slot if it is dropped right after the relay's check.
         settings.put("slot.failover", "true");
         settings.put("publication.name", publication.name());

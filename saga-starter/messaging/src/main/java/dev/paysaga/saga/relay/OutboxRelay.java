@@ -155,7 +155,8 @@ public final class OutboxRelay implements SmartLifecycle {
         stopping = new CountDownLatch(1);
         state = RelayState.FOLLOWER;
         try (Connection connection = inOutboxSchema().connectWithTimeout("relay slot")) {
-            if (Publication.find(connection).slot(properties).ensure(connection) != ReplicationSlot.Found.HEALTHY) {
+            ReplicationSlot slot = Publication.find(connection).slot(properties).availableOn(connection);
+            if (slot.ensure(connection) != ReplicationSlot.Found.HEALTHY) {
                 metrics.slotReplaced();
             }
         } catch (SQLException | IllegalStateException e) {
@@ -273,7 +274,7 @@ public final class OutboxRelay implements SmartLifecycle {
         RelayDatabase here = inOutboxSchema().at(connection);
         RelayDatabase ownerHere = owner.at(connection);
         new Standbys(connection).requireNamed();
-        ReplicationSlot slot = publication.slot(properties);
+        ReplicationSlot slot = publication.slot(properties).availableOn(connection);
         prepareSlot(here, slot);
         String id = UUID.randomUUID().toString();
         try (Connection stateConnection = ownerHere.connectWithTimeout("relay watermark")) {
@@ -289,7 +290,7 @@ public final class OutboxRelay implements SmartLifecycle {
                     metrics,
                     properties);
             waiting.begin(ReaderWait.STREAM);
-            var stream = ChangeStream.start(here, publication, properties, term);
+            var stream = ChangeStream.start(here, publication, slot, properties, term);
             try {
                 // The marks keep the lock meanwhile, so a leader that hangs loses it.
                 lock.stopRenewing();

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether this process can relay.
  * @param username Database role with REPLICATION that reads the outbox and nothing else. Without it, the relay is off.
  * @param password Password of saga.relay.username.
- * @param slotName Name of the replication slot; unique on the database server.
+ * @param slotName Name of the replication slot. If another database of the server has it, this database's oid is appended.
  * @param streamTimeout How long the replication connection may deliver nothing before it is replaced. Doubles with each
  *     consecutive time-out.
  * @param url Direct JDBC URL of the database, for the relay and migrations. Set it only if spring.datasource.url points to a

@@ -23,6 +23,14 @@ final class ReplicationSlot {
             from pg_replication_slots slot where slot_name = ?
             """;
 
+    /** An oid has up to ten digits, and a name up to 63 characters. */
+    private static final String OWN_NAME_IF_NEEDED = """
+            select own from (select wanted, left(wanted, 52) || '_' || oid as own
+                               from pg_database, (select ?::text as wanted) setting where datname = current_database()) names
+             where exists (select from pg_replication_slots
+                            where slot_name = own or slot_name = wanted and database is distinct from current_database())
+            """;
+
     private static final int FAILOVER_SLOTS_SINCE = 17;
 
     private final String name;
@@ -33,6 +41,16 @@ final class ReplicationSlot {
 
     String name() {
         return name;
+    }
+
+    /** This slot, or one that also has the database's oid in its name: names are unique on a server, and another database may have this one. */
+    ReplicationSlot availableOn(Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(OWN_NAME_IF_NEEDED)) {
+            query.setString(1, name);
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() ? new ReplicationSlot(row.getString(1)) : this;
+            }
+        }
     }
 
     /** State of the slot before {@link #ensure}. */
@@ -80,7 +98,7 @@ final class ReplicationSlot {
      */
     void terminateReader(Connection connection) throws SQLException {
         State state = state(connection);
-        if (state != null) {
+        if (state != null && state.here()) {
             terminateReader(connection, state);
         }
     }
@@ -151,7 +169,7 @@ final class ReplicationSlot {
             LOG.info("Created the replication slot {}", name);
         } catch (SQLException e) {
             // 42710, duplicate_object: another replica has created it at the same time.
-            if (!"42710".equals(e.getSQLState())) {
+            if (!"42710".equals(e.getSQLState()) || !(state(connection) instanceof State created && created.here())) {
                 throw e;
             }
         }

@@ -35,12 +35,35 @@ final class SlotHealingIT {
             outbox.append("while-down", 10);
             outbox.dropSlot();
             outbox.append("without-slot", 10);
-            createSlot(outbox);
+            createSlot(outbox, outbox.database.name());
 
             outbox.startLeader();
             outbox.append("after", 10);
 
             assertNothingMissing(outbox);
+        }
+    }
+
+    @Test
+    void a_database_whose_slot_name_is_taken_gets_a_slot_of_its_own_and_keeps_it() {
+        try (var outbox = new RelayFixture();
+                var neighbor = new RelayFixture()) {
+            createSlot(neighbor, outbox.database.name());
+            OutboxRelay first = outbox.startLeader();
+            outbox.append("taken", 10);
+            assertNothingMissing(outbox);
+            first.stop();
+            outbox.dropSlot(); // the neighbor's
+
+            outbox.startLeader();
+            outbox.append("free", 10);
+
+            assertNothingMissing(outbox);
+            assertThat(outbox.jdbc
+                            .sql("select slot_name from pg_replication_slots where database = current_database()")
+                            .query(String.class)
+                            .single())
+                    .matches(outbox.database.name() + "_\\d+");
         }
     }
 
@@ -182,7 +205,7 @@ final class SlotHealingIT {
     @Test
     void an_existing_slot_becomes_a_failover_slot_without_being_replaced() {
         try (var outbox = new RelayFixture()) {
-            createSlot(outbox);
+            createSlot(outbox, outbox.database.name());
 
             outbox.startLeader();
 
@@ -257,13 +280,13 @@ final class SlotHealingIT {
         soon().until(() -> outbox.slot("not active"));
     }
 
-    private static void createSlot(RelayFixture outbox) {
+    private static void createSlot(RelayFixture outbox, String name) {
         try (var connection = RelayFixture.relayDatabase(
                                 outbox.database.url(), outbox.database.relayUsername(), outbox.database.relayPassword())
                         .connect("test");
                 var statement = connection.createStatement()) {
             statement.execute(
-                    "select pg_create_logical_replication_slot('" + outbox.database.name() + "', 'pgoutput')");
+                    "select pg_create_logical_replication_slot('" + name + "', 'pgoutput')");
         } catch (java.sql.SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -39,6 +39,7 @@ final class RunningMailroom implements AutoCloseable {
                 "management.endpoints.web.exposure.include", "health,parkedevents,stalledevents",
                 "management.endpoint.parkedevents.access", "unrestricted",
                 "management.endpoint.stalledevents.access", "unrestricted",
+                "saga.endpoints.secured", true,
                 "management.endpoint.health.show-details", "always"));
     }
 
