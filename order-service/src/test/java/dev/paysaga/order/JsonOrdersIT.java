@@ -2,14 +2,21 @@ package dev.paysaga.order;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.sun.management.ThreadMXBean;
 import dev.paysaga.events.OrderRejected;
 import dev.paysaga.events.Topics;
 import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.testkit.TestTokens;
+import dev.paysaga.testtools.api.Mutations;
 import dev.paysaga.wire.ConfluentWire;
+import dev.paysaga.wire.UndecodableEvent;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -33,6 +40,25 @@ class JsonOrdersIT extends OrderTestBase {
     private JsonRequests decoder;
 
     private long offset = ThreadLocalRandom.current().nextLong(1L << 50);
+
+    @Test
+    void oversized_nested_and_odd_requests_are_read_or_refused_with_little_memory() {
+        var random = new Random(7);
+        var threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        for (int round = 0; round < 3_000; round++) {
+            byte[] value = Mutations.of(withMerchant(TWO_TEAS), random).getBytes(StandardCharsets.UTF_8);
+            long before = threads.getCurrentThreadAllocatedBytes();
+
+            Throwable refusal = catchThrowable(() -> decoder.decode("order.requests", value));
+
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+                    .as("round %d", round)
+                    .isLessThan(32 << 20);
+            assertThat(refusal == null || refusal instanceof UndecodableEvent)
+                    .as("round %d: %s", round, refusal)
+                    .isTrue();
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"%s", "\uFEFF%s\r", " \n%s"})

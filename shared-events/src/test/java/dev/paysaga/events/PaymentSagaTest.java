@@ -2,12 +2,20 @@ package dev.paysaga.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.primitives.Bytes;
+import com.sun.management.ThreadMXBean;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventRoute;
+import dev.paysaga.wire.UndecodableEvent;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
@@ -54,6 +62,39 @@ final class PaymentSagaTest {
         assertThat(ConfluentWire.of("mock://payment-saga").decode(wire.encode(topic, event)))
                 .isEqualTo(event)
                 .isInstanceOf(event.getClass());
+    }
+
+    /** Avro declares the length of each string, array and map before its content. */
+    @ParameterizedTest
+    @MethodSource("events")
+    void a_damaged_event_is_read_or_refused_with_little_memory_even_if_it_declares_a_gigabyte(
+            String topic, SpecificRecord event) {
+        var wire = ConfluentWire.of("mock://payment-saga");
+        wire.register(saga, PaymentSaga.topics());
+        byte[] valid = wire.encode(topic, event);
+        wire.decode(valid);
+        var threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        var random = new Random(valid.length);
+
+        for (int at = 5; at < valid.length; at++) {
+            var noise = new byte[1 + random.nextInt(8)];
+            random.nextBytes(noise);
+            for (byte[] damage : List.of(
+                    HexFormat.of().parseHex("8080808008"), HexFormat.of().parseHex("ffffffff07"), noise)) {
+                byte[] value =
+                        Bytes.concat(Arrays.copyOf(valid, at), damage, Arrays.copyOfRange(valid, at + 1, valid.length));
+                long before = threads.getCurrentThreadAllocatedBytes();
+
+                Throwable refusal = catchThrowable(() -> wire.decode(value));
+
+                assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+                        .as("byte %d", at)
+                        .isLessThan(8 << 20);
+                assertThat(refusal == null || refusal instanceof UndecodableEvent)
+                        .as("byte %d: %s", at, refusal)
+                        .isTrue();
+            }
+        }
     }
 
     @Test

@@ -102,7 +102,8 @@ class ReleasedLibrariesIT {
         Path released = Release.last().extractTo(folder.resolve("released-bookshop"));
         // The bookshop takes the version of the libraries from its parent.
         Files.copy(Repository.ROOT.resolve("pom.xml"), released.resolve("pom.xml"), REPLACE_EXISTING);
-        // The application itself needs no step. Some tests relied on the former default, or set the removed explicit-saves.
+        // The application itself needs no step. Some tests relied on the former default, or set the removed
+        // explicit-saves.
         Path tests = released.resolve("examples/bookshop/after/src/test/java/dev/example/bookshop");
         for (String test : List.of("IdempotentPurchaseIT", "TransactionManagerIT")) {
             replace(tests.resolve(test + ".java"), "(idempotency.transactions\", )\"\"", "$1\"request\"");

@@ -66,7 +66,7 @@ class RedriveIT extends LedgerServer {
         LEDGER.parked.keySet().retainAll(Set.of(event));
         LEDGER.parked.replaceAll((id, parked) -> parked.replace("\"status\"", "\"alike\": 20000, \"status\""));
         String page = browser.get("/parked-events/account/" + event).body();
-        assertThat(page).contains("20,000 records");
+        assertThat(page).contains("20000 records");
 
         browser.submit(page, "value=\"SKIP_ALIKE\"", Map.of("type", "RefundRequested"));
 

@@ -17,11 +17,13 @@ final class RegistryClientConflict implements ApplicationContextInitializer<Conf
                 .resources(CLIENT)
                 .map(URL::toString)
                 .toList();
-        List<String> own = copies.stream().filter(copy -> !copy.contains(BUNDLED)).toList();
+        List<String> own =
+                copies.stream().filter(copy -> !copy.contains(BUNDLED)).toList();
         if (!own.isEmpty() && copies.getFirst().contains(BUNDLED)) {
-            throw new IllegalStateException("Paysaga's copy of Confluent's schema registry client hides " + own.getFirst()
-                    + ". Exclude dev.paysaga:" + BUNDLED + " from your dev.paysaga dependencies, and declare"
-                    + " org.apache.avro:avro in the version that they use");
+            throw new IllegalStateException(
+                    "Paysaga's copy of Confluent's schema registry client hides " + own.getFirst()
+                            + ". Exclude dev.paysaga:" + BUNDLED + " from your dev.paysaga dependencies, and declare"
+                            + " org.apache.avro:avro in the version that they use");
         }
     }
 }

@@ -36,6 +36,7 @@ import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.openapi.Text;
 import dev.paysaga.statements.Details;
 import dev.paysaga.statements.Line;
+import dev.paysaga.statements.SkippedRow;
 import dev.paysaga.statements.Statement;
 import dev.paysaga.statements.StatementFiles;
 import dev.paysaga.wire.Operations;
@@ -114,6 +115,7 @@ final class ArchitectureTest {
                             Statement.class,
                             Line.class,
                             Details.class,
+                            SkippedRow.class,
                             StatementFiles.File.class,
                             Operations.Subject.class))
                     .as("are data, events or the exception for an impossible event"))

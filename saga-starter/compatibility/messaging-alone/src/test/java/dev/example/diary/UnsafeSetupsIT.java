@@ -26,7 +26,8 @@ final class UnsafeSetupsIT {
 
     @Test
     void endpoints_that_drop_events_need_a_port_of_their_own() {
-        var properties = TestServers.properties(PostgresServer.shared().createDatabase("exposed"), KafkaBroker.shared());
+        var properties =
+                TestServers.properties(PostgresServer.shared().createDatabase("exposed"), KafkaBroker.shared());
         properties.remove("management.server.port");
         properties.put("spring.application.name", "exposed");
         properties.put("saga.relay.enabled", false);
@@ -38,7 +39,8 @@ final class UnsafeSetupsIT {
         assertThatThrownBy(() -> application.run(access).close())
                 .hasMessageContainingAll("[parkedevents]", "management.server.port", "saga.endpoints.secured");
         assertThatNoException()
-                .isThrownBy(() -> application.run(access, "--management.server.port=0").close());
+                .isThrownBy(() ->
+                        application.run(access, "--management.server.port=0").close());
     }
 
     @Test
@@ -46,7 +48,8 @@ final class UnsafeSetupsIT {
         Path client = own.resolve("io/confluent/kafka/schemaregistry/client");
         Files.createFile(Files.createDirectories(client).resolve("SchemaRegistryClient.class"));
 
-        try (var classes = new URLClassLoader(new URL[] {own.toUri().toURL()}, getClass().getClassLoader())) {
+        try (var classes =
+                new URLClassLoader(new URL[] {own.toUri().toURL()}, getClass().getClassLoader())) {
             var application = new SpringApplicationBuilder(new DefaultResourceLoader(classes), Object.class)
                     .web(WebApplicationType.NONE);
 

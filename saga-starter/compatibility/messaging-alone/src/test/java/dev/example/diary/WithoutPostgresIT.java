@@ -27,6 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.ClassUtils;
 
 /** When the library turns itself off, and when it refuses to. H2 is on the class path. */
@@ -75,7 +76,9 @@ final class WithoutPostgresIT {
                 .hasMessageContainingAll(reason, "saga.enabled=false");
 
         try (var off = startOutsideTest(property, "saga.enabled=false")) {
-            publish(off);
+            off.getBeanProvider(TransactionOperations.class)
+                    .getIfAvailable(TransactionOperations::withoutTransaction)
+                    .executeWithoutResult(status -> publish(off));
         }
     }
 

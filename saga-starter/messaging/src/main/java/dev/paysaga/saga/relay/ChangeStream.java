@@ -78,7 +78,11 @@ final class ChangeStream implements AutoCloseable {
     }
 
     static ChangeStream start(
-            RelayDatabase database, Publication publication, ReplicationSlot slot, RelayProperties properties, RelayTerm term) {
+            RelayDatabase database,
+            Publication publication,
+            ReplicationSlot slot,
+            RelayProperties properties,
+            RelayTerm term) {
         var stream = new ChangeStream(settings(database, publication, slot, properties), term);
         Thread.ofPlatform().daemon().name("outbox-relay-engine").start(stream::run);
         return stream;
@@ -202,7 +206,8 @@ final class ChangeStream implements AutoCloseable {
         }
     }
 
-    private static Properties settings(RelayDatabase database, Publication publication, ReplicationSlot slot, RelayProperties properties) {
+    private static Properties settings(
+            RelayDatabase database, Publication publication, ReplicationSlot slot, RelayProperties properties) {
         var settings = new Properties();
         settings.put("name", "paysaga-outbox-relay");
         settings.put("connector.class", OutboxConnector.class.getName());

@@ -285,8 +285,7 @@ final class SlotHealingIT {
                                 outbox.database.url(), outbox.database.relayUsername(), outbox.database.relayPassword())
                         .connect("test");
                 var statement = connection.createStatement()) {
-            statement.execute(
-                    "select pg_create_logical_replication_slot('" + name + "', 'pgoutput')");
+            statement.execute("select pg_create_logical_replication_slot('" + name + "', 'pgoutput')");
         } catch (java.sql.SQLException e) {
             throw new IllegalStateException(e);
         }

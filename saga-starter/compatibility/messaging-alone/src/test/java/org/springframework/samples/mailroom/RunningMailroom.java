@@ -31,16 +31,26 @@ final class RunningMailroom implements AutoCloseable {
         properties = TestServers.properties(database, KafkaBroker.shared());
         properties.remove("management.server.port");
         properties.putAll(Map.of(
-                "spring.application.name", name,
-                "mail.topic", name,
-                "saga.produces", name,
-                "saga.partitions", 1,
-                "logging.level.org.flywaydb", "warn",
-                "management.endpoints.web.exposure.include", "health,parkedevents,stalledevents",
-                "management.endpoint.parkedevents.access", "unrestricted",
-                "management.endpoint.stalledevents.access", "unrestricted",
-                "saga.endpoints.secured", true,
-                "management.endpoint.health.show-details", "always"));
+                "spring.application.name",
+                name,
+                "mail.topic",
+                name,
+                "saga.produces",
+                name,
+                "saga.partitions",
+                1,
+                "logging.level.org.flywaydb",
+                "warn",
+                "management.endpoints.web.exposure.include",
+                "health,parkedevents,stalledevents",
+                "management.endpoint.parkedevents.access",
+                "unrestricted",
+                "management.endpoint.stalledevents.access",
+                "unrestricted",
+                "saga.endpoints.secured",
+                true,
+                "management.endpoint.health.show-details",
+                "always"));
     }
 
     private RunningMailroom(RunningMailroom other) {
