@@ -5,6 +5,7 @@ import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.outbox.Announcement;
 import dev.paysaga.saga.outbox.Outbox;
+import dev.paysaga.saga.parking.MissingHandler;
 import dev.paysaga.saga.parking.ParkedEvent;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.parking.ParkingLot;
@@ -13,6 +14,7 @@ import dev.paysaga.saga.trace.TraceSpan;
 import dev.paysaga.saga.trace.Traces;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +36,7 @@ final class EventBatch<W> {
 
     private final String consumer;
     private final Participant<W> participant;
+    private final HandledTypes types;
     private final JdbcOperations jdbc;
     private final InboxTable inbox;
     private final ParkingLot parkingLot;
@@ -47,6 +50,10 @@ final class EventBatch<W> {
     private final Map<UUID, Throwable> failures = new LinkedHashMap<>();
     private final List<Announcement> announcements = new ArrayList<>();
     private final List<ParkedEvent> toPark = new ArrayList<>();
+
+    /** Those to park that wait for a handler, by {@link ParkedEvent#id()}. */
+    private final Map<UUID, MissingHandler> held = new HashMap<>();
+
     private @Nullable ImpossibleTransition refusal;
     private List<ParkedEvent> newlyParked = List.of();
     private int received;
@@ -57,6 +64,7 @@ final class EventBatch<W> {
     EventBatch(
             String consumer,
             Participant<W> participant,
+            HandledTypes types,
             JdbcOperations jdbc,
             InboxTable inbox,
             ParkingLot parkingLot,
@@ -65,6 +73,7 @@ final class EventBatch<W> {
             Map<UUID, String> poisoned) {
         this.consumer = consumer;
         this.participant = participant;
+        this.types = types;
         this.jdbc = jdbc;
         this.inbox = inbox;
         this.parkingLot = parkingLot;
@@ -90,7 +99,7 @@ final class EventBatch<W> {
         outbox.appendAll(announcements, trip);
         if (!toPark.isEmpty()) {
             trip.send();
-            newlyParked = parkingLot.park(toPark);
+            newlyParked = parkingLot.park(toPark, held);
             // A parked event has not taken effect, so it must not be in the inbox.
             inbox.delete(toPark.stream().map(ParkedEvent::eventId).toList());
         }
@@ -120,8 +129,14 @@ final class EventBatch<W> {
 
     /** To be called when the transaction has committed. Returns how many events were not in the inbox. */
     int report(InboxMetrics metrics) {
-        ParkingLot.report(newlyParked);
-        metrics.batch(received, notInInbox, toPark.size(), newlyParked.size(), refusals);
+        List<ParkedEvent> reported = newlyParked.stream()
+                .filter(event -> !held.containsKey(event.id()))
+                .toList();
+        ParkingLot.report(reported);
+        int failed = (int) reported.stream()
+                .filter(event -> event.status() == Status.PARKED)
+                .count();
+        metrics.batch(received, notInInbox, toPark.size(), newlyParked.size(), newlyParked.size() - failed, refusals);
         return notInInbox;
     }
 
@@ -175,7 +190,10 @@ final class EventBatch<W> {
     }
 
     private boolean canReact(InboxRecord event) {
-        return event.undecodable() == null && !poisoned.containsKey(event.id()) && !blocked.contains(event.queue());
+        return event.body() != null
+                && types.handles(event.topic(), event.body())
+                && !poisoned.containsKey(event.id())
+                && !blocked.contains(event.queue());
     }
 
     private void react(InboxRecord event, W state) {
@@ -206,6 +224,10 @@ final class EventBatch<W> {
     private void park(InboxRecord event) {
         if (blocked.contains(event.queue())) {
             toPark.add(event.parked(consumer, "behind a parked event of its key", Status.QUEUED));
+        } else if (event.body() != null && !types.handles(event.topic(), event.body())) {
+            var missing = new MissingHandler(event.topic(), event.type());
+            held.put(event.parkedId(), missing);
+            park(event, missing.reason());
         } else {
             park(event, String.valueOf(event.undecodable() != null ? event.undecodable() : poisoned.get(event.id())));
         }

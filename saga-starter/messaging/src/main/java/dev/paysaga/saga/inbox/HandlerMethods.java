@@ -44,10 +44,9 @@ final class HandlerMethods implements Participant<Object> {
         return retries;
     }
 
-    /** @param type the simple name of an Avro event */
-    boolean handles(String topic, String type) {
-        return of(topic).values().stream()
-                .anyMatch(method -> method.eventClass().getSimpleName().equals(type));
+    /** As {@link JsonEvent#typeOf}. */
+    Set<String> types(String topic) {
+        return of(topic).keySet();
     }
 
     private Map<String, HandlerMethod> of(String topic) {

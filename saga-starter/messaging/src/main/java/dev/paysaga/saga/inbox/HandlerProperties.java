@@ -9,23 +9,28 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 
 /**
- * How failures of {@link EventHandler} methods are retried.
+ * How failures of {@link EventHandler} methods are retried, and which handlers are gone.
  *
  * @param attempts How often an EventHandler method is called before its event is parked. Temporary failures do not count.
  * @param backOff Pause before the second of these attempts. It doubles with each further one, up to 30s.
  * @param temporaryExceptions Exceptions of an EventHandler method that are retried without limit, with the pauses of
  *     saga.consumer.first-back-off. Subclasses and causes match, too.
  * @param finalExceptions Exceptions of an EventHandler method that park the event without a retry. Subclasses and causes match, too.
+ * @param removed Handlers that the service no longer has, as topic/type; an Avro type has its full name. Their events are ignored,
+ *     instead of waiting for a replica with the handler. Applies to participants, too.
  */
 @ConfigurationProperties("saga.handlers")
 record HandlerProperties(
         @DefaultValue("3") int attempts,
         @DefaultValue("1s") Duration backOff,
         @DefaultValue List<Class<?>> temporaryExceptions,
-        @DefaultValue List<Class<?>> finalExceptions) {
+        @DefaultValue List<Class<?>> finalExceptions,
+        @DefaultValue List<String> removed) {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
     HandlerProperties {
+        removed.forEach(name -> Assert.isTrue(
+                name.matches("[^/]+/.+"), "saga.handlers.removed lists " + name + ", which is not topic/type"));
         Assert.isTrue(attempts > 0, "saga.handlers.attempts must be at least 1");
         Assert.isTrue(
                 !backOff.isNegative() && backOff.compareTo(LONGEST_PAUSE) <= 0,

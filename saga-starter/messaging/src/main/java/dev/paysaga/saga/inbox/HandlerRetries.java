@@ -2,9 +2,9 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.inbox.HandlerInvoker.HandlerFailed;
 import dev.paysaga.saga.inbox.StalledEvents.Stall;
+import dev.paysaga.saga.parking.Reprocessor.Attempt;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,10 +30,6 @@ final class HandlerRetries {
     private final StalledEvents stalled;
     private final SlowHandlers slow;
     private final JdbcOperations jdbc;
-
-    /** Processes the event in one of these transactions, or parks it if there is a reason. */
-    @FunctionalInterface
-    interface Attempt extends BiConsumer<TransactionOperations, @Nullable String> {}
 
     /** Its message is the reason that health shows. */
     static final class EventStalled extends RuntimeException {

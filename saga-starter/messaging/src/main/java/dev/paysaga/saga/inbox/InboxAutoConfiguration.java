@@ -8,6 +8,7 @@ import dev.paysaga.saga.SagaAutoConfiguration;
 import dev.paysaga.saga.SagaDatabase;
 import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.SagaSwitch;
+import dev.paysaga.saga.StartupStep;
 import dev.paysaga.saga.inbox.kafka.ConsumerConfiguration;
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.outbox.OutboxAutoConfiguration;
@@ -31,6 +32,7 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
@@ -59,12 +61,15 @@ import org.springframework.transaction.support.TransactionTemplate;
             "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
             "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration"
         })
-@EnableConfigurationProperties(AdmissionProperties.class)
+@EnableConfigurationProperties({AdmissionProperties.class, HandlerProperties.class})
 @Import(ConsumerConfiguration.class)
 @Conditional(SagaSwitch.On.class)
 public final class InboxAutoConfiguration {
 
     private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMinutes(10);
+
+    /** A key that is held for a handler continues within this time, once a replica has it. */
+    private static final Duration LONGEST_HOLD_PAUSE = Duration.ofSeconds(5);
 
     /** Before anything that writes into the inbox. */
     private static final int EARLY = -1_000;
@@ -127,8 +132,30 @@ public final class InboxAutoConfiguration {
         }
 
         @Bean
+        HandledTypes sagaHandledTypes(
+                SagaDatabase database,
+                ObjectProvider<Participant<?>> participant,
+                EventCatalog catalog,
+                HandlerProperties handlers) {
+            return new HandledTypes(database.jdbc(), Participants.of(participant), catalog, handlers.removed());
+        }
+
+        @Bean
+        StartupStep sagaHandlerRegistration(HandledTypes types) {
+            return new StartupStep(EARLY, types::register);
+        }
+
+        @Bean
+        @ConditionalOnProperty(name = "saga.consumer.enabled", havingValue = "true", matchIfMissing = true)
+        PeriodicTask sagaHeldEvents(ParkedEvents parked) {
+            return PeriodicTask.backingOff(
+                    "saga-held-events", Duration.ofSeconds(1), LONGEST_HOLD_PAUSE, parked::continueHeld);
+        }
+
+        @Bean
         InboxProcessor inboxProcessor(
                 SagaProperties properties,
+                HandledTypes types,
                 ObjectProvider<Participant<?>> participant,
                 EventCatalog catalog,
                 ConfluentWire wire,
@@ -145,6 +172,7 @@ public final class InboxAutoConfiguration {
             return new InboxProcessor(
                     properties.serviceName(),
                     Participants.combine(Participants.of(participant)),
+                    types,
                     new RecordReader(
                             properties.serviceName(),
                             catalog,
@@ -153,6 +181,7 @@ public final class InboxAutoConfiguration {
                                     catalog,
                                     senders,
                                     admission.unknownTypes(),
+                                    types,
                                     plainRecords.getIfAvailable(),
                                     methods.getIfAvailable())),
                     database.jdbc(),

@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox;
 import dev.paysaga.saga.AfterCommit;
 import dev.paysaga.saga.ImpossibleTransition;
 import dev.paysaga.saga.outbox.Outbox;
+import dev.paysaga.saga.parking.MissingHandler;
 import dev.paysaga.saga.parking.ParkedEvent;
 import dev.paysaga.saga.parking.ParkingLot;
 import dev.paysaga.saga.parking.Reprocessor;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -40,6 +42,8 @@ import org.springframework.transaction.support.TransactionOperations;
  *   <li>the position of the lane ({@link PollPosition}).
  * </ol>
  *
+ * <p>An event whose handler only another release has is held for it ({@link HandledTypes}).
+ *
  * <p>An event that cannot be processed is parked, and the others of the poll are processed. {@link FailureClassifier} tells
  * whether a failure is caused by an event. After a failure other than {@link ImpossibleTransition} the state in memory may be
  * half changed: the transaction is rolled back, and the poll is processed again without that event. If a failure names no
@@ -52,14 +56,13 @@ public final class InboxProcessor implements Reprocessor {
 
     private static final Logger log = LoggerFactory.getLogger(InboxProcessor.class);
 
-    private final Participant<?> participant;
+    private final HandledTypes types;
     private final RecordReader reader;
     private final JdbcOperations jdbc;
     private final TransactionOperations transaction;
     private final InboxMetrics metrics;
     private final InboxTable inbox;
     private final ParkingLot parkingLot;
-    private final IgnoredTypes ignored;
     private final IntConsumer newEvents;
 
     /** Makes the batch of one attempt, given the events to park with the reason of each. */
@@ -68,6 +71,7 @@ public final class InboxProcessor implements Reprocessor {
     InboxProcessor(
             String consumer,
             Participant<?> participant,
+            HandledTypes types,
             RecordReader reader,
             JdbcOperations jdbc,
             TransactionOperations transaction,
@@ -75,28 +79,26 @@ public final class InboxProcessor implements Reprocessor {
             Outbox outbox,
             Traces traces,
             MeterRegistry meters) {
-        this.participant = participant;
+        this.types = types;
         this.reader = reader;
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.metrics = new InboxMetrics(meters);
         this.inbox = new InboxTable(jdbc, consumer);
         this.parkingLot = parkingLot;
-        this.ignored = new IgnoredTypes();
         this.newEvents = count -> {};
-        this.newBatch =
-                poisoned -> new EventBatch<>(consumer, participant, jdbc, inbox, parkingLot, outbox, traces, poisoned);
+        this.newBatch = poisoned ->
+                new EventBatch<>(consumer, participant, types, jdbc, inbox, parkingLot, outbox, traces, poisoned);
     }
 
     private InboxProcessor(InboxProcessor original, TransactionOperations transaction, IntConsumer newEvents) {
-        this.participant = original.participant;
+        this.types = original.types;
         this.reader = original.reader;
         this.jdbc = original.jdbc;
         this.transaction = transaction;
         this.metrics = original.metrics;
         this.inbox = original.inbox;
         this.parkingLot = original.parkingLot;
-        this.ignored = original.ignored;
         this.newEvents = newEvents;
         this.newBatch = original.newBatch;
     }
@@ -153,12 +155,10 @@ public final class InboxProcessor implements Reprocessor {
         var records = new ArrayList<InboxRecord>(poll.size());
         for (var received : poll) {
             InboxRecord event = reader.read(received);
-            if (event.body() == null || concerns(event.body())) {
+            if (event.body() == null
+                    || types.handles(event.topic(), event.body())
+                    || types.isMissing(event.topic(), event.type())) {
                 records.add(event);
-            } else if (reader.methodsFor(event) != null) {
-                ignored.report(event, "no @EventHandler takes them");
-            } else if (event.body() instanceof JsonEvent) {
-                ignored.report(event, "this service does not know them");
             }
         }
         if (!records.isEmpty()) {
@@ -176,7 +176,8 @@ public final class InboxProcessor implements Reprocessor {
         long began = System.nanoTime();
         int from = 0;
         for (int next = 1; next < records.size(); next++) {
-            if (reader.methodsFor(records.get(next - 1)) != null || reader.methodsFor(records.get(next)) != null) {
+            if (reader.methodsFor(records.get(next - 1).topic()) != null
+                    || reader.methodsFor(records.get(next).topic()) != null) {
                 if (from == 0) {
                     position.compare();
                 }
@@ -190,7 +191,7 @@ public final class InboxProcessor implements Reprocessor {
     /** @param records one event for a handler method, or any number for participants */
     private void processPart(List<InboxRecord> records, PollPosition position, long pollBegan) {
         InboxRecord first = records.getFirst();
-        HandlerMethods methods = reader.methodsFor(first);
+        HandlerMethods methods = reader.methodsFor(first.topic());
         if (methods == null) {
             processOrPark(records, new HashMap<>(), position);
         } else {
@@ -200,7 +201,7 @@ public final class InboxProcessor implements Reprocessor {
 
     /** Handles or parks one event of an {@link EventHandler}, with all its attempts. Other keys may be handled concurrently. */
     private void handle(InboxRecord event, HandlerMethods methods, PollPosition position, long pollBegan) {
-        HandlerRetries.Attempt attempt = (used, parkBecause) -> commit(
+        Attempt attempt = (used, parkBecause) -> commit(
                 List.of(event), parkBecause == null ? Map.of() : Map.of(event.id(), parkBecause), position, used);
         if (!event.hasKey() && parkingLot.waits(event.parkedId())) {
             // No key blocks it, so each repetition of its poll would repeat its attempts and pauses.
@@ -218,25 +219,60 @@ public final class InboxProcessor implements Reprocessor {
     }
 
     @Override
-    public void reprocess(ParkedEvent parked) {
+    public boolean reprocess(ParkedEvent parked) {
+        String topic = parked.topic();
+        if (!types.consumes(topic)) {
+            return lacksHandler(topic, Objects.requireNonNullElse(parked.eventType(), "records without a type"));
+        }
         InboxRecord event = reader.read(parked);
         if (event.undecodable() != null) {
             throw new StillUndecodable(event.undecodable(), event.cause());
         }
-        if (event.body() instanceof JsonEvent unknown && reader.methodsFor(event) == null) {
-            // It was parked for a later release of the service, so a redrive must not drop it.
-            throw new StillUndecodable(unknown.type() + " is no event of " + event.topic() + " here", parked.cause());
-        }
-        if (concerns(event.received().body())) {
+
+        if (types.handles(topic, event.received().body())) {
             EventBatch<?> batch = newBatch.apply(Map.of());
             attempt(batch, () -> batch.reprocess(event));
+        } else if (!types.hasHandler(topic, event.type()) && !wasNeverHandled(parked, event)) {
+            return lacksHandler(topic, event.type());
         }
         AfterCommit.run(metrics::applied);
+        return true;
     }
 
-    /** An application's own participants expect Avro events only. */
-    private boolean concerns(SpecificRecord event) {
-        return event instanceof JsonEvent json ? json.value() != null : participant.concerns(event);
+    /** A participant's event that was parked only because it was unreadable, which gave it another id, and turns out to be of no concern. */
+    private boolean wasNeverHandled(ParkedEvent parked, InboxRecord event) {
+        return !(event.body() instanceof JsonEvent)
+                && !parked.eventId().equals(event.id())
+                && !types.isRemoved(event.topic(), event.type())
+                && !types.isMissing(event.topic(), event.type());
+    }
+
+    private boolean lacksHandler(String topic, String type) {
+        if (types.isRemoved(topic, type)) {
+            return false;
+        }
+        throw new MissingHandler(topic, type);
+    }
+
+    @Override
+    public List<String> handlers() {
+        return types.decidable();
+    }
+
+    @Override
+    public boolean retryAsNew(ParkedEvent parked, TransactionOperations step, Attempt attempt) {
+        HandlerMethods methods = reader.methodsFor(parked.topic());
+        InboxRecord event = methods == null ? null : reader.read(parked);
+        if (methods == null || event == null || event.body() == null) {
+            return false;
+        }
+        methods.retries().run(event, System.nanoTime(), step, attempt);
+        return true;
+    }
+
+    @Override
+    public void countParked() {
+        AfterCommit.run(metrics::parked);
     }
 
     @Override

@@ -44,6 +44,11 @@ record InboxRecord(
         return identity.id();
     }
 
+    /** As {@link JsonEvent#typeOf}; only for a record that could be decoded. */
+    String type() {
+        return JsonEvent.typeOf(received().body());
+    }
+
     boolean hasKey() {
         return !key.isEmpty();
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries a JSON event through the inbox, whose public types take Avro records. To Avro it is a record without fields.
  *
- * @param value null if no method handles this type, and for an ignored Avro event that could not be decoded
+ * @param value null if no method handles this type, and for an unknown Avro event
  */
 record JsonEvent(String type, @Nullable Object value) implements SpecificRecord {
     private static final Schema SCHEMA = Schema.createRecord("JsonEvent", null, null, false, List.of());

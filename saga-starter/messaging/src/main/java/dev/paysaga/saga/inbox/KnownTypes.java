@@ -2,6 +2,7 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.wire.EventCatalog;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,13 @@ final class KnownTypes {
                 ? null
                 : byTopic.computeIfAbsent(topic, this::names).get(type);
         return schema == null ? null : schema.getName();
+    }
+
+    /** The full name of the event with a name that {@link #eventNamed} has returned. */
+    String fullName(String type, String topic) {
+        return Objects.requireNonNull(
+                        byTopic.computeIfAbsent(topic, this::names).get(type))
+                .getFullName();
     }
 
     boolean belongsTo(String topic, String fullName) {

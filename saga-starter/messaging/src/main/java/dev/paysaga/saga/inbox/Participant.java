@@ -25,8 +25,8 @@ public interface Participant<W> {
     Map<Lane, Set<String>> topics();
 
     /**
-     * Whether the service reacts to events of this kind, in any state. All others of the topic are counted as ignored, and need no
-     * row, lock or statement.
+     * Whether the service reacts to events of this kind, in any state. At startup it is asked about an empty event of each type, so it
+     * should depend on the type alone. Events of other types are ignored, unless another release of the service has reacted to them.
      */
     default boolean concerns(SpecificRecord event) {
         return true;

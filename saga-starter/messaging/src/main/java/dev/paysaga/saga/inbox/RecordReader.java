@@ -39,10 +39,10 @@ final class RecordReader {
         this.values = values;
     }
 
-    /** Null if the event's topic belongs to a participant. */
+    /** Null if the topic belongs to a participant. */
     @Nullable
-    HandlerMethods methodsFor(InboxRecord event) {
-        return values.methodsFor(event.topic());
+    HandlerMethods methodsFor(String topic) {
+        return values.methodsFor(topic);
     }
 
     /** @throws RegistryUnavailable if the schema is needed and the registry does not answer */
@@ -118,7 +118,7 @@ final class RecordReader {
         String id = header.apply(CloudEventHeaders.ID);
         String source = header.apply(CloudEventHeaders.SOURCE);
         return new InboxRecord(
-                body instanceof JsonEvent || catalog.isOpen(topic)
+                values.readsJson(topic) || catalog.isOpen(topic)
                         ? Identity.fromOutside(id, source, topic, time, placeId)
                         : Identity.of(id, placeId),
                 parkedId,

@@ -32,6 +32,7 @@ final class ValueDecoder {
     private final KnownTypes types;
     private final Senders senders;
     private final boolean ignoresUnknown;
+    private final OtherReleases others;
     private final @Nullable PlainRecordDecoder plain;
     private final @Nullable HandlerMethods methods;
 
@@ -40,12 +41,14 @@ final class ValueDecoder {
             EventCatalog catalog,
             Senders senders,
             AdmissionProperties.UnknownTypes unknownTypes,
+            OtherReleases others,
             @Nullable PlainRecordDecoder plain,
             @Nullable HandlerMethods methods) {
         this.wire = wire;
         this.types = new KnownTypes(catalog);
         this.senders = senders;
         this.ignoresUnknown = unknownTypes == AdmissionProperties.UnknownTypes.IGNORE;
+        this.others = others;
         this.plain = plain;
         this.methods = methods;
     }
@@ -54,6 +57,10 @@ final class ValueDecoder {
     @Nullable
     HandlerMethods methodsFor(String topic) {
         return methods != null && methods.consumes(topic) ? methods : null;
+    }
+
+    boolean readsJson(String topic) {
+        return methods != null && methods.readsJson(topic);
     }
 
     /** @throws RegistryUnavailable if the schema is needed and the registry does not answer */
@@ -100,6 +107,10 @@ final class ValueDecoder {
                 && value.length > 0
                 && value[0] != 0
                 && plain.topics().contains(topic)) {
+            String named = header.apply(CloudEventHeaders.TYPE);
+            if (type == null && named != null && others.typeNamed(topic, named) instanceof String newer) {
+                return unread(newer);
+            }
             try {
                 return new Event(plain.decode(topic, type, value));
             } catch (IllegalArgumentException e) {
@@ -120,23 +131,30 @@ final class ValueDecoder {
             if (types.belongsTo(topic, name)) {
                 return new Event(body);
             }
-            return ignoresUnknown
-                    ? ignored(name)
+            return passes(topic, name)
+                    ? unread(name)
                     : new Unusable(
                             "their type belongs into another topic",
                             name + " does not belong into the topic " + topic,
                             true);
         } catch (UndecodableEvent e) {
-            boolean unhandled =
-                    type != null && methodsFor(topic) instanceof HandlerMethods own && !own.handles(topic, type);
-            String unwanted = unhandled ? type : e.unknownType().orElse(null);
-            return ignoresUnknown && unwanted != null
-                    ? ignored(unwanted)
+            String named = type == null ? null : types.fullName(type, topic);
+            boolean unhandled = named != null
+                    && methodsFor(topic) instanceof HandlerMethods own
+                    && !own.types(topic).contains(named);
+            String unwanted = unhandled ? named : e.unknownType().orElse(null);
+            return unwanted != null && passes(topic, unwanted)
+                    ? unread(unwanted)
                     : new Unusable(e.fault().description(), String.valueOf(e.getMessage()), true);
         }
     }
 
-    private static Event ignored(String type) {
+    /** Whether an unknown type is left to the inbox, which holds or ignores it, instead of being parked. */
+    private boolean passes(String topic, String type) {
+        return ignoresUnknown || others.typeNamed(topic, type) != null;
+    }
+
+    private static Event unread(String type) {
         return new Event(new JsonEvent(type, null));
     }
 }

@@ -53,7 +53,7 @@ public record ParkedEvent(
 
     /** The state of a parked event. */
     public enum Status {
-        /** It could not be processed. */
+        /** It could not be processed, or is held for a replica that has its handler. */
         PARKED,
         /** It came behind a parked event of its key, and waits until that one is redriven or skipped. */
         QUEUED,

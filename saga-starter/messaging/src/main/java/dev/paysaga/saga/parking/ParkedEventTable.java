@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +62,9 @@ final class ParkedEventTable {
             order by p.parked_at, p."offset", p.id
             limit ?
             """;
+
+    /** Awaited by an event that became the first of its queue without an operator, and was not tried yet. */
+    static final String ANY_HANDLER = "";
 
     /** So many rows are read or changed at once. */
     static final int CHUNK = 1_000;
@@ -299,10 +303,17 @@ final class ParkedEventTable {
                 aggregateId);
     }
 
-    /** First events of queues that have no open work order. In random order, so that one that fails does not block the others. */
-    List<UUID> headsWithoutWorkOrder(UnaryOperator<UUID> workOrderId, int limit) {
-        return headChunks(
-                        "not exists (select from work_orders w where w.aggregate_id = p.cause_id and w.status = 'OPEN')")
+    /**
+     * First events of queues that have no open work order. In random order, so that one that fails does not block the others.
+     *
+     * @param handlers of this replica. A held event is included only if it has waited for another one, and longer than a deployment takes
+     */
+    List<UUID> headsWithoutWorkOrder(UnaryOperator<UUID> workOrderId, List<String> handlers, int limit) {
+        return headChunks("""
+                not exists (select from work_orders w where w.aggregate_id = p.cause_id and w.status = 'OPEN')
+                and (awaited_handler is null
+                     or awaited_handler <> all(?::text[] || ?::text) and parked_at < now() - interval '10 minutes')
+                """, handlers.toArray(String[]::new), ANY_HANDLER)
                 .flatMap(heads -> jdbc
                         .query(
                                 """
@@ -317,6 +328,33 @@ final class ParkedEventTable {
                         .stream())
                 .limit(limit)
                 .toList();
+    }
+
+    /** @param handlers by the first event of a queue: the handler that it waits for, or {@link #ANY_HANDLER} */
+    void hold(Map<UUID, String> handlers) {
+        if (!handlers.isEmpty()) {
+            jdbc.update(
+                    """
+                    update parked_events p set awaited_handler = h.handler
+                    from unnest(?::uuid[], ?::text[]) h(id, handler) where p.id = h.id
+                    """,
+                    column(handlers.entrySet(), UUID[]::new, Map.Entry::getKey),
+                    column(handlers.entrySet(), String[]::new, Map.Entry::getValue));
+        }
+    }
+
+    /** The events that a replica with these handlers can continue with. Those of queues that are under way come first. */
+    List<UUID> held(List<String> handlers, List<UUID> except, int limit) {
+        return jdbc.query(
+                """
+                select id from parked_events
+                where awaited_handler = any(?::text[]) and closed_at is null and id <> all(?::uuid[])
+                order by awaited_handler, parked_at limit ?
+                """,
+                ParkedEventTable::id,
+                Stream.concat(Stream.of(ANY_HANDLER), handlers.stream()).toArray(String[]::new),
+                except.toArray(UUID[]::new),
+                limit);
     }
 
     long countWaiting() {
@@ -349,7 +387,7 @@ final class ParkedEventTable {
 
     void updateReason(ParkedEvent event) {
         jdbc.update(
-                "update parked_events set reason = ?, cause = ?, cause_id = ? where id = ?",
+                "update parked_events set awaited_handler = null, reason = ?, cause = ?, cause_id = ? where id = ?",
                 event.reason(),
                 event.cause(),
                 event.causeId(),

@@ -41,6 +41,7 @@ public final class ParkedEvents {
 
     private final String consumer;
     private final ParkingLot lot;
+    private final Reprocessor processor;
     private final Redrive redrive;
     private final Semaphore redrives = new Semaphore(CONCURRENT_REDRIVES);
 
@@ -58,6 +59,7 @@ public final class ParkedEvents {
             ParkingLot lot) {
         this.consumer = consumer;
         this.lot = lot;
+        this.processor = processor;
         this.redrive = new Redrive(consumer, jdbc, transaction, processor, lot);
     }
 
@@ -223,12 +225,21 @@ public final class ParkedEvents {
 
     /**
      * Continues redrives and skips that were interrupted, for example by a crash. The first event of such a queue was not tried
-     * yet, so it has no open work order. It gets one if it fails now.
+     * yet, so it has no open work order. It gets one if it fails now. So do events that have waited for a handler for ten minutes.
      */
     public void resume() {
         lot.table()
-                .headsWithoutWorkOrder(lot.workOrders()::idFor, RESUMED_AT_ONCE)
+                .headsWithoutWorkOrder(lot.workOrders()::idFor, processor.handlers(), RESUMED_AT_ONCE)
                 .forEach(head -> redrive.redrive(head, consumer));
+    }
+
+    /**
+     * Handles the events that replicas without their handler have stored, and those behind them. The starter calls it every few seconds.
+     *
+     * @return whether there were any
+     */
+    public boolean continueHeld() {
+        return redrive.continueHeld();
     }
 
     /** The parked event with this id. */

@@ -10,12 +10,15 @@ import dev.paysaga.wire.internal.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -36,6 +39,7 @@ public final class ParkingLot {
     private final JdbcOperations jdbc;
     private final ParkedEventTable table;
     private final ParkedEventWorkOrders workOrders;
+    private final Set<String> heldBefore = ConcurrentHashMap.newKeySet();
 
     /** @param consumer the service whose events these are */
     public ParkingLot(
@@ -73,17 +77,28 @@ public final class ParkingLot {
      * opens a work order: about the aggregate that its key names, or else about the parked event itself. Unreadable records share one
      * for each topic and cause. The number of statements does not depend on the number of events.
      *
+     * @param held those that open no work order, because they wait for a handler; by {@link ParkedEvent#id()}
      * @return those that did not wait before
      * @throws IllegalStateException if another event with the same topic, partition and offset waits; parking would lose the new one
      */
-    public List<ParkedEvent> park(Collection<ParkedEvent> toPark) {
+    public List<ParkedEvent> park(Collection<ParkedEvent> toPark, Map<UUID, MissingHandler> held) {
         List<ParkedEvent> events = toPark.stream().sorted(BY_PLACE).toList();
         Set<UUID> inserted = table.insert(events);
         requireAllStored(events, inserted);
         List<ParkedEvent> parked =
                 events.stream().filter(event -> inserted.contains(event.id())).toList();
-        workOrders.open(
-                parked.stream().filter(event -> event.status() == Status.PARKED).toList());
+        var awaited = new HashMap<UUID, String>();
+        held.forEach((id, missing) -> awaited.put(id, missing.handler()));
+        awaited.keySet().retainAll(inserted);
+        table.hold(awaited);
+        awaited.values().stream()
+                .filter(heldBefore::add)
+                .forEach(handler -> log.info(
+                        "Holding events of {} for a replica that has their handler. Later events of their keys wait behind them",
+                        handler));
+        workOrders.open(parked.stream()
+                .filter(event -> event.status() == Status.PARKED && !held.containsKey(event.id()))
+                .toList());
         return parked;
     }
 
@@ -119,7 +134,7 @@ public final class ParkingLot {
                         .add(event);
             }
         }
-        queues.forEach((queue, events) -> log.warn(
+        queues.forEach((queue, events) -> log.info(
                 "Queued {}{} (key {}) behind a parked event of its key",
                 events.getFirst().place(),
                 events.size() == 1 ? "" : " and " + (events.size() - 1) + " more",

@@ -3,9 +3,12 @@ package dev.paysaga.saga.parking;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.parking.ParkedEvents.Outcome;
 import dev.paysaga.saga.parking.ParkedEvents.Release;
+import dev.paysaga.saga.parking.Reprocessor.Attempt;
 import dev.paysaga.wire.internal.ControlCharacters;
 import java.sql.Timestamp;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +26,9 @@ final class Redrive {
 
     /** How often an event is tried if the database, Kafka or the schema registry fails. */
     private static final int TRIES = 3;
+
+    /** Held events that are read at once. When so many have failed temporarily, the others wait for the next run. */
+    private static final int HELD_AT_ONCE = 100;
 
     private static final Logger log = LoggerFactory.getLogger(Redrive.class);
 
@@ -52,7 +58,7 @@ final class Redrive {
         int handled = 0;
         UUID head = first;
         while (head != null) {
-            Step step = processHead(head, actor);
+            Step step = processHead(head, actor, false);
             if (step.failed != null) {
                 return new Release(Outcome.STILL_PARKED, handled, step.failed);
             }
@@ -60,7 +66,7 @@ final class Redrive {
                 // A concurrent redrive of the same queue has processed this event and continues.
                 return new Release(handled == 0 ? step.ended : Outcome.DONE, handled, null);
             }
-            handled++;
+            handled += step.handled;
             head = step.next;
         }
         return new Release(Outcome.DONE, handled, null);
@@ -107,36 +113,109 @@ final class Redrive {
                 .isPresent();
     }
 
-    private Step processHead(UUID head, String actor) {
+    /**
+     * Continues the queues that wait for a handler of this replica. Each step marks the next event, so any replica can take over.
+     *
+     * @return whether an event was processed
+     */
+    boolean continueHeld() {
+        var stalled = new ArrayList<UUID>();
+        int steps = 0;
+        List<UUID> heads;
+        do {
+            heads = table.held(processor.handlers(), stalled, HELD_AT_ONCE);
+            for (UUID head : heads) {
+                if (Thread.currentThread().isInterrupted()) {
+                    return false;
+                }
+                try {
+                    table.find(head).ifPresent(this::processHeld);
+                    steps++;
+                } catch (RuntimeException e) {
+                    if (stalled.isEmpty() && !Thread.currentThread().isInterrupted() && !processor.isConflict(e)) {
+                        log.warn("Could not process held event {}; this is retried: {}", head, processor.reason(e));
+                    }
+                    stalled.add(head);
+                }
+            }
+        } while (!heads.isEmpty() && stalled.size() < HELD_AT_ONCE);
+        return steps > 0;
+    }
+
+    private void processHeld(ParkedEvent event) {
+        UUID id = event.id();
+        Attempt attempt = (used, parkBecause) -> used.execute(status ->
+                parkBecause == null ? reprocessHead(id, consumer, true) : leaveParked(id, parkBecause, null, consumer));
+        if (!processor.retryAsNew(event, transaction, attempt)) {
+            processHead(id, consumer, true);
+        }
+    }
+
+    /** @param held whether no operator has asked for it, who would see a failure and could try again */
+    private Step processHead(UUID head, String actor, boolean held) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return Objects.requireNonNull(transaction.execute(status -> reprocessHead(head, actor)));
+                return Objects.requireNonNull(transaction.execute(status -> reprocessHead(head, actor, held)));
             } catch (RuntimeException e) {
-                if (!processor.isTransient(e) || (attempt == TRIES && processor.isConflict(e))) {
-                    return Objects.requireNonNull(transaction.execute(status -> leaveParked(head, e, actor)));
+                boolean last = attempt == TRIES;
+                if (processor.isTransient(e) ? last && processor.isConflict(e) : last || !held) {
+                    return Objects.requireNonNull(transaction.execute(
+                            status -> leaveParked(head, processor.reason(e), processor.cause(e), actor)));
                 }
-                if (attempt == TRIES) {
+                if (last) {
                     throw e;
                 }
             }
         }
     }
 
-    private Step reprocessHead(UUID id, String actor) {
+    private Step reprocessHead(UUID id, String actor, boolean held) {
         ParkedEvent head = table.lockHead(id);
         if (head == null) {
             return Step.ended(Outcome.CLOSED_BEFORE);
         }
-        processor.reprocess(head);
-        table.close(head, Status.REDRIVEN, actor);
+
+        boolean handled;
+        try {
+            handled = processor.reprocess(head);
+        } catch (MissingHandler missing) {
+            return hold(head, missing, actor, !held);
+        }
+        if (handled) {
+            table.close(head, Status.REDRIVEN, actor);
+            log.atLevel(head.cause() == null && !held ? Level.INFO : Level.DEBUG)
+                    .log(
+                            "Redrove {} (key {}), parked as {}",
+                            head.place(),
+                            ControlCharacters.escape(head.key()),
+                            head.id());
+        } else {
+            insertIntoInbox(head.eventId(), head);
+            // Without its cause, so that it does not keep a shared work order open.
+            table.updateReason(head.because("its handler is listed in saga.handlers.removed", null));
+            table.close(head, Status.SKIPPED, actor);
+            log.info(
+                    "Dropped {} (key {}), whose handler was removed",
+                    head.place(),
+                    ControlCharacters.escape(head.key()));
+        }
         workOrders.close(head, actor);
-        log.atLevel(head.cause() == null ? Level.INFO : Level.DEBUG)
-                .log(
-                        "Redrove {} (key {}), parked as {}",
-                        head.place(),
-                        ControlCharacters.escape(head.key()),
-                        head.id());
-        return Step.next(table.promoteNext(head));
+
+        UUID next = table.promoteNext(head);
+        if (held && next != null) {
+            table.hold(Map.of(next, ParkedEventTable.ANY_HANDLER));
+        }
+        return new Step(handled ? 1 : 0, next, null, null);
+    }
+
+    /** @param report whether it needs a work order */
+    private Step hold(ParkedEvent head, MissingHandler missing, String actor, boolean report) {
+        ParkedEvent waiting = head.because(missing.reason(), head.cause());
+        table.updateReason(waiting);
+        Step step =
+                report ? leaveParked(head.id(), missing.reason(), missing.sharedCause(), actor) : Step.failed(waiting);
+        table.hold(Map.of(head.id(), missing.handler()));
+        return step;
     }
 
     /** @param eventId the id that the inbox uses for the event now, see {@link Reprocessor#idOf} */
@@ -160,13 +239,13 @@ final class Redrive {
                 event.topic());
     }
 
-    private Step leaveParked(UUID id, RuntimeException failure, String actor) {
+    private Step leaveParked(UUID id, String reason, @Nullable String cause, String actor) {
         ParkedEvent head = table.lockHead(id);
         if (head == null) {
             return Step.ended(Outcome.CLOSED_BEFORE);
         }
         boolean hasOwn = workOrders.isOpen(head);
-        ParkedEvent failed = head.because(processor.reason(failure), hasOwn ? null : processor.cause(failure));
+        ParkedEvent failed = head.because(reason, hasOwn ? null : cause);
         table.updateReason(failed);
         if (!Objects.equals(head.cause(), failed.cause())) {
             table.lockCauses(Stream.of(head, failed)
@@ -177,6 +256,9 @@ final class Redrive {
         }
         if (!hasOwn) {
             workOrders.open(List.of(failed));
+            if (cause == null || !cause.equals(head.cause())) {
+                processor.countParked();
+            }
         }
         ParkingLot.report(List.of(failed));
         return Step.failed(failed);
@@ -184,20 +266,21 @@ final class Redrive {
 
     /** The result of one transaction: the next event of the queue, or why the redrive ends. */
     private record Step(
+            int handled,
             @Nullable UUID next,
             @Nullable Outcome ended,
             @Nullable ParkedEvent failed) {
 
         static Step next(@Nullable UUID next) {
-            return new Step(next, null, null);
+            return new Step(0, next, null, null);
         }
 
         static Step ended(Outcome outcome) {
-            return new Step(null, outcome, null);
+            return new Step(0, null, outcome, null);
         }
 
         static Step failed(ParkedEvent event) {
-            return new Step(null, null, event);
+            return new Step(0, null, null, event);
         }
     }
 }

@@ -1,7 +1,10 @@
 package dev.paysaga.saga.parking;
 
+import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** Processes parked events again. */
 public interface Reprocessor {
@@ -9,9 +12,29 @@ public interface Reprocessor {
     /**
      * Processes one event in the caller's transaction. An event that took effect before changes nothing.
      *
+     * @return false if the event is to be dropped, because its handler was removed for good
+     * @throws MissingHandler before any change
      * @throws RuntimeException if it cannot be processed; the transaction is to be rolled back
      */
-    void reprocess(ParkedEvent parked);
+    boolean reprocess(ParkedEvent parked);
+
+    /** The {@linkplain MissingHandler#name names} of the handlers that this replica has, or knows to be removed. */
+    List<String> handlers();
+
+    /** Processes an event in one of these transactions, or parks it if there is a reason. */
+    @FunctionalInterface
+    interface Attempt extends BiConsumer<TransactionOperations, @Nullable String> {}
+
+    /**
+     * Gives the event of a handler method the attempts that it would get on arrival.
+     *
+     * @return false, without an attempt, for all other events
+     * @throws RuntimeException after a temporary failure
+     */
+    boolean retryAsNew(ParkedEvent parked, TransactionOperations transaction, Attempt attempt);
+
+    /** Counts an event that was queued or held, and needs an operator once the caller's transaction has committed. */
+    void countParked();
 
     /**
      * The id that the inbox uses for the event now. An event that could not be decoded when it was parked got an id made of its

@@ -38,7 +38,8 @@ final class FailureKindTest {
             3,
             SECOND,
             List.of(NumberFormatException.class, UnsupportedOperationException.class),
-            List.of(IllegalArgumentException.class, FileNotFoundException.class));
+            List.of(IllegalArgumentException.class, FileNotFoundException.class),
+            List.of());
 
     static Stream<Arguments> failures() {
         return Stream.of(
@@ -89,8 +90,9 @@ final class FailureKindTest {
     void contradictory_declarations_are_refused() {
         List<Class<?>> io = List.of(IOException.class);
 
-        assertThatThrownBy(() -> new HandlerProperties(3, SECOND, io, io)).hasMessageContaining("both");
-        assertThatThrownBy(() -> new HandlerProperties(3, SECOND, io, List.of(String.class)))
+        assertThatThrownBy(() -> new HandlerProperties(3, SECOND, io, io, List.of()))
+                .hasMessageContaining("both");
+        assertThatThrownBy(() -> new HandlerProperties(3, SECOND, io, List.of(String.class), List.of()))
                 .hasMessageContaining("java.lang.String");
     }
 }

@@ -137,7 +137,8 @@ final class InboxProcessorIT {
                 .extracting(event -> event.offset() + " " + event.status())
                 .containsExactly("1 PARKED", "1002 QUEUED", "1003 QUEUED");
         assertThat(shop.count("inbox")).isEqualTo(1_003);
-        assertThat(shop.outcome("parked")).isEqualTo(3);
+        assertThat(shop.outcome("parked")).isOne();
+        assertThat(shop.outcome("queued")).isEqualTo(2);
         assertThat(shop.parked.find(headOf(7))).hasValueSatisfying(event -> {
             assertThat(event.reason()).isEqualTo("bump by 13 cannot follow counter " + counter(7));
             assertThat(event.eventType()).isEqualTo("dev.paysaga.saga.inbox.Bumped");
@@ -170,7 +171,8 @@ final class InboxProcessorIT {
         assertThat(shop.count("parked_events")).isEqualTo(2);
         assertThat(shop.count("work_orders")).isEqualTo(1);
         assertThat(shop.count("outbox")).isEqualTo(1);
-        assertThat(shop.outcome("parked")).isEqualTo(2);
+        assertThat(shop.outcome("parked")).isOne();
+        assertThat(shop.outcome("queued")).isOne();
         assertThat(shop.outcome("duplicate")).isEqualTo(3);
     }
 

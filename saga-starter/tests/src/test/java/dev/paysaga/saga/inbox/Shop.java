@@ -12,13 +12,19 @@ import dev.paysaga.testkit.PostgresDatabase;
 import dev.paysaga.testkit.PostgresServer;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.ConfluentWire;
+import io.confluent.kafka.schemaregistry.avro.AvroSchema;
+import io.confluent.kafka.schemaregistry.client.MockSchemaRegistryClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.avro.Schema;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +43,7 @@ final class Shop implements AutoCloseable {
     final CountedStatements database;
     final JdbcTemplate jdbc;
     final Tally tally;
+    final HandledTypes types;
     final InboxProcessor processor;
     final ParkedEvents parked;
     final WorkOrders workOrders;
@@ -45,32 +52,51 @@ final class Shop implements AutoCloseable {
 
     private final HikariDataSource pool;
     private final ConfluentWire wire;
+    private final MockSchemaRegistryClient registry;
+    private final Function<@Nullable List<String>, Shop> replicas;
     private final Map<String, Long> ends = new HashMap<>();
 
-    private Shop(PostgresDatabase database, ConfluentWire wire, ParkingAnnouncer announcer, Participant<?>... more) {
+    /** @param removed null if it has the handler of bumps; otherwise its {@code saga.handlers.removed} */
+    private Shop(
+            PostgresDatabase database,
+            MockSchemaRegistryClient registry,
+            ParkingAnnouncer announcer,
+            @Nullable List<String> removed,
+            Participant<?>... more) {
+        this.registry = registry;
+        this.replicas = without -> new Shop(database, registry, announcer, without);
         this.pool = new HikariDataSource();
         pool.setJdbcUrl(database.url());
         pool.setUsername(database.username());
         pool.setPassword(database.password());
         pool.setMaximumPoolSize(4);
-        this.wire = wire;
+        this.wire = new ConfluentWire(registry);
         this.database = new CountedStatements(pool);
         this.jdbc = new JdbcTemplate(this.database);
-        this.tally = new Tally(jdbc);
+        this.tally = new Tally(jdbc, Set.of(Counters.BUMPS, Counters.WISHES, Counters.MORE_WISHES), removed == null);
         this.transaction = new TransactionTemplate(new JdbcTransactionManager(this.database));
         this.workOrders = new WorkOrders(jdbc);
         var catalog = new Counters();
         var outbox = new Outbox(CONSUMER, jdbc, catalog, wire, () -> null, Traces.OFF);
         var lot = new ParkingLot(CONSUMER, jdbc, workOrders, outbox, announcer);
+        List<Participant<?>> participants =
+                Stream.<Participant<?>>concat(Stream.of(tally), Stream.of(more)).toList();
+        this.types = new HandledTypes(jdbc, participants, catalog, removed == null ? List.of() : removed);
         this.processor = new InboxProcessor(
                 CONSUMER,
-                Participants.combine(Stream.<Participant<?>>concat(Stream.of(tally), Stream.of(more))
-                        .toList()),
+                Participants.combine(participants),
+                types,
                 new RecordReader(
                         CONSUMER,
                         catalog,
                         new ValueDecoder(
-                                wire, catalog, new Senders(catalog, ADMISSION), ADMISSION.unknownTypes(), null, null)),
+                                wire,
+                                catalog,
+                                new Senders(catalog, ADMISSION),
+                                ADMISSION.unknownTypes(),
+                                types,
+                                null,
+                                null)),
                 jdbc,
                 transaction,
                 lot,
@@ -93,19 +119,28 @@ final class Shop implements AutoCloseable {
                 .placeholders(Map.of("relay_role", database.relayUsername()))
                 .load()
                 .migrate();
-        var shop = new Shop(database, ConfluentWire.of("mock://" + UUID.randomUUID()), announcer, more);
+        var shop = new Shop(database, new MockSchemaRegistryClient(), announcer, null, more);
         shop.jdbc.execute(Tally.TABLES);
-        shop.second = () -> new Shop(database, shop.wire, announcer);
         return shop;
     }
 
-    private java.util.function.Supplier<Shop> second = () -> {
-        throw new IllegalStateException("a replica of a replica");
-    };
-
     /** Another replica of the same service: its own connections and its own memory. */
     Shop replica() {
-        return second.get();
+        return replicas.apply(null);
+    }
+
+    /** A replica of a release that ignores bumps. */
+    Shop replicaWithoutHandler(String... removed) {
+        return replicas.apply(List.of(removed));
+    }
+
+    /** An event {@code later.Newer}, which has no class here. */
+    byte[] eventOfLaterRelease() throws Exception {
+        var schema = new AvroSchema(Schema.createRecord("Newer", null, "later", false, List.of()));
+        return ByteBuffer.allocate(5)
+                .put((byte) 0)
+                .putInt(registry.register("newer", schema))
+                .array();
     }
 
     static UUID counter(int n) {

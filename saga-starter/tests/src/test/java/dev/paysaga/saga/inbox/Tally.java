@@ -48,8 +48,18 @@ public final class Tally implements Participant<Tally.World> {
     /** What the surroundings do in the middle of a decision. */
     public volatile Consumer<Bumped> surroundings = bumped -> {};
 
+    private final Set<String> forward;
+    private final boolean hasHandler;
+
     public Tally(JdbcOperations jdbc) {
+        this(jdbc, Set.of(Counters.BUMPS), true);
+    }
+
+    /** @param hasHandler false for a release that ignores bumps */
+    Tally(JdbcOperations jdbc, Set<String> forward, boolean hasHandler) {
         this.jdbc = jdbc;
+        this.forward = forward;
+        this.hasHandler = hasHandler;
     }
 
     public record Bump(UUID counter, UUID event, long by, String note) {}
@@ -58,12 +68,12 @@ public final class Tally implements Participant<Tally.World> {
 
     @Override
     public Map<Lane, Set<String>> topics() {
-        return Map.of(Lane.FORWARD, Set.of(Counters.BUMPS), Lane.COMPENSATION, Set.of(Counters.UNDOS));
+        return Map.of(Lane.FORWARD, forward, Lane.COMPENSATION, Set.of(Counters.UNDOS));
     }
 
     @Override
     public boolean concerns(SpecificRecord event) {
-        return ((Bumped) event).by() != OF_NO_CONCERN;
+        return hasHandler && ((Bumped) event).by() != OF_NO_CONCERN;
     }
 
     @Override

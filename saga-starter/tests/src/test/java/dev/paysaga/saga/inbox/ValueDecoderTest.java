@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
@@ -74,10 +75,38 @@ class ValueDecoderTest {
         assertThat(senders.check(Counters.BUMPS, null)).isEqualTo(Senders.Verdict.ADMITTED);
     }
 
+    @Test
+    void a_plain_record_of_a_type_that_another_release_handles_is_not_read_as_a_known_one() {
+        var catalog = new Counters();
+        var plain = new PlainRecordDecoder() {
+            @Override
+            public Set<String> topics() {
+                return Set.of(Counters.WISHES);
+            }
+
+            @Override
+            public SpecificRecord decode(String topic, byte[] value) {
+                return new Bumped();
+            }
+        };
+        var senders = new Senders(catalog, new AdmissionProperties(List.of(), UnknownTypes.PARK));
+        var decoder = new ValueDecoder(
+                wire, catalog, senders, UnknownTypes.PARK, (topic, name) -> "later." + name, plain, null);
+
+        assertThat(decoder.decode(Counters.WISHES, Map.of("ce_type", "Newer")::get, "{}".getBytes(UTF_8)))
+                .isEqualTo(new ValueDecoder.Event(new JsonEvent("later.Newer", null)));
+    }
+
     private String outcome(AdmissionProperties settings, Map<String, String> headers, String value) throws Exception {
         var catalog = new OwnedCounters();
-        var decoder =
-                new ValueDecoder(wire, catalog, new Senders(catalog, settings), settings.unknownTypes(), null, null);
+        var decoder = new ValueDecoder(
+                wire,
+                catalog,
+                new Senders(catalog, settings),
+                settings.unknownTypes(),
+                (topic, name) -> null,
+                null,
+                null);
         return switch (decoder.decode(Counters.BUMPS, headers::get, bytes(value))) {
             case ValueDecoder.Event event -> event.body() instanceof Bumped ? "applied" : "ignored";
             case ValueDecoder.Unusable unusable -> unusable.blocksKey() ? "blocks its key" : "parked alone";

@@ -83,7 +83,7 @@ final class EventTypesIT {
     }
 
     @Test
-    void a_type_without_a_handler_is_reported_once_and_can_be_read_again(CapturedOutput log) throws Exception {
+    void a_type_that_never_had_a_handler_is_ignored_quietly_and_can_be_read_again(CapturedOutput log) throws Exception {
         try (var mailroom = new RunningMailroom("renamed").start();
                 Admin admin = Admin.create(
                         Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers()))) {
@@ -93,7 +93,7 @@ final class EventTypesIT {
             List<Object> before = mailroom.bean(Mailroom.class).handled;
             await().atMost(PATIENCE).until(() -> before.size() == 1);
             mailroom.stop();
-            assertThat(log).containsOnlyOnce("Ignoring events of type Parcel in the topic renamed");
+            assertThat(log).doesNotContain("Parcel");
 
             var start = Map.of(new TopicPartition("renamed", 0), new OffsetAndMetadata(0));
             await().atMost(PATIENCE)
