@@ -93,9 +93,7 @@ final class FloodIT {
         orders.forEach(
                 order -> assertThat(other.await(order, Merchant.TERMINAL, WAIT).text("status"))
                         .isEqualTo("PAID"));
-        assertThat(paysaga.run("reconcile").output())
-                .doesNotContain("OutOfMemoryError")
-                .contains(orders.size() + " orders");
+        assertThat(paysaga.succeed("reconcile")).contains("the books balance");
         for (String service : Databases.ALL) {
             assertThat(log(service))
                     .as(service)
