@@ -34,7 +34,7 @@ import org.springframework.transaction.support.TransactionOperations;
  * <p>All that process events take locks in one order, so that they cannot deadlock:
  *
  * <ol>
- *   <li>the waiting rows of parked events with the same keys, so that a redrive and new events of a key keep their order;
+ *   <li>the first waiting row of each key among the parked events, so that a redrive and new events of a key keep their order;
  *   <li>the inbox rows, sorted by id. If two replicas got the same records, the second one waits here for the first one's
  *       commit and then finds its events in the inbox. It must not have read any state before: it would decide on old state,
  *       since rows that do not exist yet cannot be locked;

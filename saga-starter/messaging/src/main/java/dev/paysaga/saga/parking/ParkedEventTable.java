@@ -30,17 +30,16 @@ import org.springframework.jdbc.core.JdbcOperations;
 final class ParkedEventTable {
 
     /**
-     * Locks all waiting rows of the queues, not only their heads: a redrive closes the head and makes the next row the head, and
-     * a query for the old head alone would find none. The rows are sorted, so that a concurrent redrive cannot deadlock.
+     * Locks the first waiting row of each queue, which stops its redrive. It is found by offset, not by status: if a redrive closes it
+     * meanwhile, the query continues with the next row. The queues are sorted, so that a concurrent skip cannot deadlock.
      */
     private static final String LOCK_WAITING = """
-            select distinct topic, key
-            from (select p.topic, p.key
-                  from unnest(?::text[], ?::text[]) q(topic, key)
-                  join parked_events p on p.consumer = ? and p.topic = q.topic and p.key = q.key
-                  where p.closed_at is null
-                  order by p.topic, p.key, p."offset"
-                  for share of p) as locked
+            select q.topic, q.key
+            from (select * from unnest(?::text[], ?::text[]) u(topic, key) order by topic, key) q,
+                 lateral (select from parked_events p
+                          where p.consumer = ? and p.topic = q.topic and p.key = q.key and p.closed_at is null
+                          order by p."offset" limit 1
+                          for share) as head
             """;
 
     /** Without payload and headers. Type and reason of rows from earlier releases can have any length. */

@@ -9,6 +9,7 @@ import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.parking.ParkedEvents.Outcome;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,6 +51,19 @@ final class HandledTypesIT {
         assertThat(current.notes(1)).containsExactly("a", "b");
         assertThat(current.notes(2)).containsExactly("c", "d");
         assertThat(current.parked.waiting()).isZero();
+    }
+
+    @Test
+    void a_poll_locks_one_row_of_a_held_key_however_many_wait() {
+        current.types.register();
+        old.processor.process(IntStream.range(0, 50)
+                .mapToObj(n -> current.bump(1, 1, "held " + n))
+                .toList());
+
+        old.processor.process(List.of(current.bump(1, 1, "next")));
+
+        assertThat(old.count("parked_events where closed_at is null and xmax::text <> '0'"))
+                .isOne();
     }
 
     @Test
