@@ -203,7 +203,7 @@ class RulesTest {
             order.events,   604800000, true,  WARNING, unclean.leader.election.enable=false
             """)
     void topics_lose_no_events(String topic, long millis, boolean unclean, String level, String text) {
-        var settings = new TopicRetention(topic, false, -1, millis, unclean);
+        var settings = new TopicRetention(topic, false, -1, millis, unclean, false, 1 << 20);
 
         expect(ServiceRules.topics(List.of(settings)), level, text);
     }

@@ -4,7 +4,9 @@ import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.OutboxRows.Encoded;
 import dev.paysaga.wire.EventCatalog;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -37,6 +39,9 @@ public final class EventPublisher {
     private final @Nullable TransactionTemplate transaction;
 
     private final ThreadLocal<@Nullable Origin> handled = new ThreadLocal<>();
+
+    /** The name of the class that was published first, by topic and type. */
+    private final Map<List<String>, String> classes = new ConcurrentHashMap<>();
 
     record Origin(UUID cause, @Nullable String traceparent, AtomicInteger published) {}
 
@@ -90,7 +95,14 @@ public final class EventPublisher {
         Assert.isTrue(
                 key instanceof Number || key instanceof UUID || key instanceof String text && !text.isEmpty(),
                 () -> "The key of an event must be a non-empty string, a number or a UUID, and is: " + key);
-        append(JsonFormat.encode(topic, key.toString(), event));
+        Encoded encoded = JsonFormat.encode(topic, key.toString(), event);
+        String name = event.getClass().getName();
+        String first = classes.computeIfAbsent(List.of(topic, encoded.type()), any -> name);
+        Assert.isTrue(
+                first.equals(name),
+                () -> first + " and " + name + " both have the type " + encoded.type() + " in " + topic
+                        + ", so one handler would get both. Give one of them an @EventType");
+        append(encoded);
     }
 
     /** Publishes an Avro event with the topic and key that the {@code EventCatalog} gives it. */

@@ -66,6 +66,9 @@ public final class JsonFormat {
             if (event == null) {
                 throw new IllegalArgumentException("the record has no value");
             }
+            if (value != null && event instanceof Record read) {
+                RenamedFields.refuse(read, value, MAPPER);
+            }
             return event;
         } catch (JacksonException e) {
             throw new IllegalArgumentException(

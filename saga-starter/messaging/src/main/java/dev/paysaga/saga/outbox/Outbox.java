@@ -7,6 +7,7 @@ import dev.paysaga.saga.trace.Traces;
 import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.EventCatalog;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -52,7 +53,12 @@ public final class Outbox {
             CurrentTrace currentTrace,
             Traces traces) {
         this.jdbc = jdbc;
-        this.rows = new OutboxRows(producer, catalog, wire, currentTrace, traces);
+        this.rows = new OutboxRows(producer, catalog, wire, currentTrace, traces, new ConcurrentHashMap<>());
+    }
+
+    /** From now on, refuses events that the topic's {@code max.message.bytes} would keep in the outbox. */
+    public void limit(String topic, int bytes) {
+        rows.topicLimits().put(topic, bytes);
     }
 
     /**

@@ -19,13 +19,22 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Makes outbox rows of events: it encodes them, derives their ids, finds their trace contexts and checks their size. */
-record OutboxRows(String producer, EventCatalog catalog, ConfluentWire wire, CurrentTrace currentTrace, Traces traces) {
+record OutboxRows(
+        String producer,
+        EventCatalog catalog,
+        ConfluentWire wire,
+        CurrentTrace currentTrace,
+        Traces traces,
+        Map<String, Integer> topicLimits) {
 
     /**
      * Bytes of payload, headers, and the key, which the relay repeats in a header. It adds less than 1 KiB of its own, and a
      * broker's usual limit is 1 MiB a record. The table takes no larger payload either.
      */
     private static final int LARGEST_RECORD = 900_000;
+
+    /** The relay's headers, and the frames of the record and its batch. */
+    private static final int ADDED_BYTES = 1024;
 
     /** @param source the record or Avro event */
     record Encoded(EventRoute route, String type, byte[] payload, Object source) {}
@@ -78,7 +87,7 @@ record OutboxRows(String producer, EventCatalog catalog, ConfluentWire wire, Cur
                 .map(row ->
                         row.traceparent != null ? row : new Row(row.id, row.cause, latest.get(row.key()), row.event))
                 .toList();
-        completed.forEach(OutboxRows::requireFits);
+        completed.forEach(this::requireFits);
         traces.store(
                 rows.stream()
                         .map(row -> new Traces.Context(row.key(), row.traceparent))
@@ -87,13 +96,16 @@ record OutboxRows(String producer, EventCatalog catalog, ConfluentWire wire, Cur
         return completed;
     }
 
-    private static void requireFits(Row row) {
+    private void requireFits(Row row) {
         long size = row.event.payload.length
                 + 2L * row.key().getBytes(UTF_8).length
                 + row.headers().getBytes(UTF_8).length;
-        if (size > LARGEST_RECORD) {
+        String topic = row.event.route().topic();
+        int limit = Math.min(LARGEST_RECORD, topicLimits.getOrDefault(topic, Integer.MAX_VALUE) - ADDED_BYTES);
+        if (size > limit) {
             throw new IllegalArgumentException(row.event.type + " is too large to be published: " + size
-                    + " bytes with key and headers; the limit is " + LARGEST_RECORD);
+                    + " bytes with key and headers; the limit is " + limit
+                    + (limit < LARGEST_RECORD ? ", by max.message.bytes of the topic " + topic : ""));
         }
     }
 }

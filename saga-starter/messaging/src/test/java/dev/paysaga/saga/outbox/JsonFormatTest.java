@@ -2,10 +2,13 @@ package dev.paysaga.saga.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -16,8 +19,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class JsonFormatTest {
@@ -133,5 +138,30 @@ final class JsonFormatTest {
             })
     void an_unreadable_field_is_found_at_any_depth(Class<?> type) {
         assertThat(JsonFormat.unreadableParts(type)).singleElement().asString().startsWith(type.getSimpleName());
+    }
+
+    record Reserved(
+            String guestName,
+            @JsonAlias("room") String roomNo,
+            @Nullable String wish) {}
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # value                                           | refusal
+            {"guestName": "Ada", "roomNo": "1"}               |
+            {"guestName": "Ada", "room": "1", "floor": 2}     |
+            {"guestName": null, "roomNo": "1", "floor": 2}    |
+            {"roomNo": "1"}                                   |
+            {"guest": "Ada", "roomNo": "1"}                   | lacks [guestName] of Reserved, and has [guest]
+            {"car": "van"}                                    | lacks [guestName, roomNo] of Reserved, and has [car]
+            """)
+    void a_renamed_field_or_another_record_does_not_become_null(String value, @Nullable String refusal) {
+        var reading = assertThatCode(() -> JsonFormat.read(value.getBytes(StandardCharsets.UTF_8), Reserved.class));
+
+        if (refusal == null) {
+            reading.doesNotThrowAnyException();
+        } else {
+            reading.hasMessageContaining(refusal);
+        }
     }
 }

@@ -1,33 +1,47 @@
 package dev.paysaga.wire.internal;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * The settings by which Kafka removes a topic's records.
+ * The settings by which Kafka removes, loses or refuses a topic's records.
  *
  * @param bytes for each partition; negative for no limit
  * @param millis negative for no limit
  * @param uncleanElection whether a replica that lacks records can become the leader, after which the others drop them, too
+ * @param singleCopy whether one of three or more replicas is enough to acknowledge a record
+ * @param largestBatch in bytes
  */
-public record TopicRetention(String topic, boolean compacted, long bytes, long millis, boolean uncleanElection) {
+public record TopicRetention(
+        String topic,
+        boolean compacted,
+        long bytes,
+        long millis,
+        boolean uncleanElection,
+        boolean singleCopy,
+        int largestBatch) {
 
     private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
 
-    /** @param replicated whether a partition has several replicas; only asked if that matters */
-    static TopicRetention of(String topic, Config config, BooleanSupplier replicated) {
+    /** @param replicas of each partition */
+    public static TopicRetention of(String topic, Config config, int replicas) {
         return new TopicRetention(
                 topic,
                 value(config, TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_COMPACT),
                 Long.parseLong(value(config, TopicConfig.RETENTION_BYTES_CONFIG, "-1")),
                 Long.parseLong(value(config, TopicConfig.RETENTION_MS_CONFIG, "-1")),
                 Boolean.parseBoolean(value(config, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false"))
-                        && replicated.getAsBoolean());
+                        && replicas > 1,
+                replicas >= 3 && Integer.parseInt(value(config, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "1")) < 2,
+                Integer.parseInt(value(config, TopicConfig.MAX_MESSAGE_BYTES_CONFIG, "1048588")));
     }
 
     private static String value(Config config, String name, String otherwise) {
@@ -40,31 +54,55 @@ public record TopicRetention(String topic, boolean compacted, long bytes, long m
         return !compacted && bytes < 0 && !expiresWithin(age);
     }
 
-    /** Why the topic can lose events that an outbox still has, with the command that corrects it. */
-    public Optional<String> problem(Duration outboxRetention) {
-        var corrections = new LinkedHashMap<String, String>();
+    private record Fault(String description, String setting, String correctValue) {}
+
+    private List<Fault> faults(Duration outboxRetention) {
+        var faults = new ArrayList<Fault>();
         if (compacted) {
-            corrections.put("is compacted", "cleanup.policy=delete");
+            faults.add(new Fault("is compacted", TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE));
         }
         if (bytes >= 0) {
-            corrections.put("is limited to " + bytes + " bytes per partition", "retention.bytes=-1");
+            faults.add(new Fault(
+                    "is limited to " + bytes + " bytes per partition", TopicConfig.RETENTION_BYTES_CONFIG, "-1"));
         }
         if (expiresWithin(outboxRetention)) {
-            corrections.put(
+            faults.add(new Fault(
                     "keeps records no longer than the outbox does (retention.ms=" + millis + ")",
-                    "retention.ms="
-                            + Math.max(
-                                    KAFKA_DEFAULT.toMillis(),
-                                    outboxRetention.plusDays(1).toMillis()));
+                    TopicConfig.RETENTION_MS_CONFIG,
+                    Long.toString(Math.max(
+                            KAFKA_DEFAULT.toMillis(),
+                            outboxRetention.plusDays(1).toMillis()))));
         }
         if (uncleanElection) {
-            corrections.put("allows unclean leader election", "unclean.leader.election.enable=false");
+            faults.add(new Fault(
+                    "allows unclean leader election", TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false"));
         }
-        if (corrections.isEmpty()) {
+        if (singleCopy) {
+            faults.add(new Fault(
+                    "acknowledges a record that has only one copy", TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "2"));
+        }
+        return faults;
+    }
+
+    /** The settings with which the topic would lose no event that an outbox still has; empty if it needs none. */
+    public Map<String, String> corrections(Duration outboxRetention) {
+        var settings = new LinkedHashMap<String, String>();
+        faults(outboxRetention).forEach(fault -> settings.put(fault.setting(), fault.correctValue()));
+        return settings;
+    }
+
+    /** Why the topic can lose events that an outbox still has, with the command that corrects it. */
+    public Optional<String> problem(Duration outboxRetention) {
+        List<Fault> faults = faults(outboxRetention);
+        if (faults.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("The topic " + topic + " " + String.join(" and ", corrections.keySet())
-                + ", so Kafka can lose unread events. Run: " + command(String.join(",", corrections.values())));
+        return Optional.of("The topic " + topic + " "
+                + faults.stream().map(Fault::description).collect(Collectors.joining(" and "))
+                + ", so Kafka can lose unread events. Run: "
+                + command(faults.stream()
+                        .map(fault -> fault.setting() + "=" + fault.correctValue())
+                        .collect(Collectors.joining(","))));
     }
 
     private boolean expiresWithin(Duration age) {

@@ -112,8 +112,7 @@ public final class TopicStates implements AutoCloseable {
                 .toList();
         admins.shared().describeConfigs(resources).values().forEach((topic, config) -> {
             try {
-                retentions.put(
-                        topic.name(), TopicRetention.of(topic.name(), await(config), () -> isReplicated(topic.name())));
+                retentions.put(topic.name(), TopicRetention.of(topic.name(), await(config), replicas(topic.name())));
             } catch (UnknownTopicOrPartitionException | AuthorizationException | UnsupportedVersionException e) {
                 // Left out.
             }
@@ -147,10 +146,12 @@ public final class TopicStates implements AutoCloseable {
         return offsets;
     }
 
-    private boolean isReplicated(String topic) {
+    private int replicas(String topic) {
         return describe(List.of(topic)).values().stream()
                 .flatMap(described -> described.partitions().stream())
-                .anyMatch(partition -> partition.replicas().size() > 1);
+                .mapToInt(partition -> partition.replicas().size())
+                .min()
+                .orElse(1);
     }
 
     private Map<String, TopicDescription> describe(Collection<String> topics) {

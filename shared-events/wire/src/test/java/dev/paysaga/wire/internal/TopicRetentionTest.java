@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -35,7 +36,7 @@ final class TopicRetentionTest {
                 new ConfigEntry("retention.bytes", bytes),
                 new ConfigEntry("retention.ms", millis)));
 
-        assertThat(TopicRetention.of("sales", config, () -> true)
+        assertThat(TopicRetention.of("sales", config, 2)
                         .problem(Duration.ofDays(outboxDays))
                         .map(text -> text.replaceFirst(".* --topic sales --add-config ", "")))
                 .isEqualTo(Optional.ofNullable(correction));
@@ -47,9 +48,18 @@ final class TopicRetentionTest {
             String unclean, boolean replicated, boolean reported) {
         var config = new Config(List.of(new ConfigEntry("unclean.leader.election.enable", unclean)));
 
-        var topic = TopicRetention.of("sales", config, () -> replicated);
+        var topic = TopicRetention.of("sales", config, replicated ? 2 : 1);
 
         assertThat(topic.problem(Duration.ofDays(3)).isPresent()).isEqualTo(reported);
         assertThat(topic.keeps(Duration.ofDays(3))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, false", "2, 1, false", "3, 1, true", "3, 2, false"})
+    void from_three_replicas_on_two_must_have_each_record(int replicas, String inSync, boolean corrected) {
+        var config = new Config(List.of(new ConfigEntry("min.insync.replicas", inSync)));
+
+        assertThat(TopicRetention.of("sales", config, replicas).corrections(Duration.ofDays(3)))
+                .isEqualTo(corrected ? Map.of("min.insync.replicas", "2") : Map.of());
     }
 }

@@ -13,6 +13,7 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.inbox.Participants;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.Preparation;
+import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.saga.recovery.Recovery;
@@ -31,6 +32,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -57,7 +60,11 @@ public final class ConsumerConfiguration {
 
     @Bean
     TopicCreation sagaTopicCreation(
-            SagaProperties properties, ObjectProvider<EventCatalog> catalog, KafkaAdmin admin, LaneContainers lanes) {
+            SagaProperties properties,
+            ObjectProvider<EventCatalog> catalog,
+            KafkaAdmin admin,
+            LaneContainers lanes,
+            TopicStates states) {
         EventCatalog events = catalog.getIfAvailable(() -> {
             throw new IllegalStateException(
                     "This service has no language: declare a bean of type EventCatalog with the events"
@@ -71,7 +78,22 @@ public final class ConsumerConfiguration {
                 properties.produces(),
                 events::isOpen,
                 properties.partitions(),
-                properties.replicationFactor());
+                properties.replicationFactor(),
+                properties.outbox().retention(),
+                states);
+    }
+
+    /** While Kafka is unavailable, the outbox keeps the limits that it knows. */
+    @Bean
+    PeriodicTask sagaTopicLimits(SagaProperties properties, TopicStates states, Outbox outbox) {
+        return new PeriodicTask("saga-topic-limits", Duration.ofSeconds(30), FirstRun.AFTER_START, () -> {
+            try {
+                states.retentions(properties.produces())
+                        .forEach(topic -> outbox.limit(topic.topic(), topic.largestBatch()));
+            } catch (KafkaException e) {
+                LoggerFactory.getLogger(Outbox.class).debug("Could not read the topics' limits", e);
+            }
+        });
     }
 
     @Bean
@@ -135,10 +157,10 @@ public final class ConsumerConfiguration {
 
     /** Lanes get no repair before the rest of their database has caught up. */
     @Bean
-    PeriodicTask sagaGapCheck(GapWatch gaps, TopicCreation creation, TopicStates states, ConsumerLifecycle consumers) {
+    PeriodicTask sagaGapCheck(GapWatch gaps, TopicCreation creation, ConsumerLifecycle consumers) {
         return new PeriodicTask("saga-gap-check", Duration.ofSeconds(1), FirstRun.AFTER_INTERVAL, () -> {
             if (consumers.isListening() || consumers.lanes().isEmpty()) {
-                gaps.check(creation.topics(), () -> creation.runIfAnyIsMissing(states));
+                gaps.check(creation.topics(), creation::runIfAnyIsMissing);
             }
         });
     }

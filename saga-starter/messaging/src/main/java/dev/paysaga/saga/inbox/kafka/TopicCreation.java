@@ -2,7 +2,11 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
 import dev.paysaga.wire.AdminClients;
+import dev.paysaga.wire.internal.SafeTopics;
+import dev.paysaga.wire.internal.TopicRetention;
 import dev.paysaga.wire.internal.TopicStates;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
@@ -25,6 +30,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +39,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates the topics that a service writes to and consumes, with the configured number of partitions. If the broker created them
  * with the first record, it would use its own default, and a later correction would move keys to other partitions.
+ *
+ * <p>They get {@linkplain SafeTopics settings that lose no event}. So do the existing topics that the service writes to.
  *
  * <p>Topics to which others write get {@code message.timestamp.type=LogAppendTime}. Kafka deletes records by their timestamp, and
  * one from a sender that writes seconds instead of milliseconds would be deleted within minutes.
@@ -46,12 +55,12 @@ record TopicCreation(
         Collection<String> owned,
         Predicate<String> open,
         int partitions,
-        short replicationFactor) {
+        short replicationFactor,
+        Duration outboxRetention,
+        TopicStates states) {
 
     private static final int TIMEOUT_SECONDS = 10;
 
-    private static final String POLICY = TopicConfig.CLEANUP_POLICY_CONFIG;
-    private static final String DELETE = TopicConfig.CLEANUP_POLICY_DELETE;
     private static final String TIMESTAMP_TYPE = TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG;
     private static final String LOG_APPEND_TIME = "LogAppendTime";
 
@@ -61,9 +70,11 @@ record TopicCreation(
     void run() throws InterruptedException {
         try (Admin admin = AdminClients.create(adminSettings)) {
             Set<String> existing = admin.listTopics().names().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            for (var creation : admin.createTopics(missing(existing)).values().entrySet()) {
+            for (var creation :
+                    admin.createTopics(missing(admin, existing)).values().entrySet()) {
                 create(creation.getKey(), creation.getValue());
             }
+            correct(admin, false);
             for (String topic : owned) {
                 if (existing.contains(topic) && open.test(topic)) {
                     useLogAppendTime(admin, topic);
@@ -75,7 +86,7 @@ record TopicCreation(
     }
 
     /** Creates topics that were deleted while the service runs, as when Kafka has lost its data. */
-    void runIfAnyIsMissing(TopicStates states) {
+    void runIfAnyIsMissing() {
         try {
             if (!states.missing(topics).isEmpty()) {
                 run();
@@ -85,11 +96,11 @@ record TopicCreation(
         }
     }
 
-    /** Logs in, and asks whether the missing topics may be created. It creates none. */
+    /** Logs in, and asks whether the missing topics may be created and the unsafe ones corrected. It changes none. */
     void checkAccess() throws InterruptedException, ExecutionException {
         try (var clients = new AdminClients(adminSettings)) {
             Admin admin = clients.shared();
-            List<NewTopic> missing = missing(admin.listTopics().names().get());
+            List<NewTopic> missing = missing(admin, admin.listTopics().names().get());
             var validations = admin.createTopics(missing, new CreateTopicsOptions().validateOnly(true))
                     .values();
             var denied = new TreeSet<String>();
@@ -108,18 +119,60 @@ record TopicCreation(
                 throw new AuthorizationException(
                         "the topics " + denied + " are missing or hidden, and no ACL allows CREATE on them");
             }
+            correct(admin, true);
         }
     }
 
-    private List<NewTopic> missing(Set<String> existing) {
-        return topics.stream()
-                .filter(topic -> !existing.contains(topic))
-                .map(topic -> new NewTopic(topic, partitions, replicationFactor)
-                        .configs(
-                                open.test(topic)
-                                        ? Map.of(POLICY, DELETE, TIMESTAMP_TYPE, LOG_APPEND_TIME)
-                                        : Map.of(POLICY, DELETE)))
-                .toList();
+    private List<NewTopic> missing(Admin admin, Set<String> existing) throws InterruptedException {
+        var missing = new ArrayList<NewTopic>();
+        for (String topic : topics) {
+            if (!existing.contains(topic)) {
+                Map<String, String> settings = open.test(topic) ? Map.of(TIMESTAMP_TYPE, LOG_APPEND_TIME) : Map.of();
+                missing.add(SafeTopics.of(
+                        admin, new NewTopic(topic, partitions, replicationFactor).configs(settings), outboxRetention));
+            }
+        }
+        return missing;
+    }
+
+    /**
+     * Compaction is never turned off: Kafka would then delete the old records that it has kept.
+     *
+     * @throws AuthorizationException if a topic stays unsafe
+     */
+    private void correct(Admin admin, boolean trial) throws InterruptedException, ExecutionException {
+        for (TopicRetention topic : states.retentions(owned)) {
+            String problem = topic.problem(outboxRetention).orElse(null);
+            if (problem == null) {
+                continue;
+            }
+            if (topic.compacted()) {
+                throw new AuthorizationException(problem);
+            }
+            Map<String, String> corrections = topic.corrections(outboxRetention);
+            Collection<AlterConfigOp> changes = corrections.entrySet().stream()
+                    .map(setting -> new AlterConfigOp(
+                            new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
+                    .toList();
+            try {
+                admin.incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic.topic()), changes),
+                                new AlterConfigsOptions().validateOnly(trial).timeoutMs(TIMEOUT_SECONDS * 1_000))
+                        .all()
+                        .get();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof PolicyViolationException
+                        || e.getCause() instanceof InvalidConfigurationException
+                        || e.getCause() instanceof AuthorizationException) {
+                    throw new AuthorizationException(
+                            "Kafka refuses the correction, which needs ALTER_CONFIGS. " + problem);
+                }
+                throw e;
+            }
+            if (!trial) {
+                log.info("Set {} on topic {}, so that it loses no event", corrections, topic.topic());
+            }
+        }
     }
 
     /** Only warns if the broker refuses: the service works without it. */

@@ -27,7 +27,8 @@ public final class RepairConfiguration {
     RepairTopic sagaRepairTopic(
             SagaProperties saga, RepairProperties properties, TopicStates states, ApplicationContext context) {
 
-        return new RepairTopic(properties.topic(), saga.replicationFactor(), states, context);
+        return new RepairTopic(
+                properties.topic(), saga.replicationFactor(), saga.outbox().retention(), states, context);
     }
 
     @Bean

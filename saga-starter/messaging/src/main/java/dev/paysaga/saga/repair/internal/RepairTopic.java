@@ -3,6 +3,7 @@ package dev.paysaga.saga.repair.internal;
 import dev.paysaga.saga.KafkaSettings;
 import dev.paysaga.saga.recovery.TopicReader;
 import dev.paysaga.wire.AdminClients;
+import dev.paysaga.wire.internal.SafeTopics;
 import dev.paysaga.wire.internal.TopicState;
 import dev.paysaga.wire.internal.TopicStates;
 import java.time.Duration;
@@ -51,6 +52,7 @@ final class RepairTopic {
     private static final Duration AFTER_DENIAL = Duration.ofMinutes(1);
 
     private final NewTopic topic;
+    private final Duration outboxRetention;
     private final TopicStates states;
     private final ApplicationContext context;
 
@@ -88,8 +90,14 @@ final class RepairTopic {
         }
     }
 
-    RepairTopic(String name, short replicationFactor, TopicStates states, ApplicationContext context) {
-        this.topic = new NewTopic(name, 1, replicationFactor).configs(Map.of("cleanup.policy", "delete"));
+    RepairTopic(
+            String name,
+            short replicationFactor,
+            Duration outboxRetention,
+            TopicStates states,
+            ApplicationContext context) {
+        this.topic = new NewTopic(name, 1, replicationFactor);
+        this.outboxRetention = outboxRetention;
         this.states = states;
         this.context = context;
     }
@@ -181,11 +189,15 @@ final class RepairTopic {
 
     private void create() {
         try (Admin admin = AdminClients.create(context.getBean(KafkaAdmin.class).getConfigurationProperties())) {
-            await(admin.createTopics(List.of(topic), new CreateTopicsOptions().timeoutMs(TIMEOUT_MS))
+            await(admin.createTopics(
+                            List.of(SafeTopics.of(admin, topic, outboxRetention)),
+                            new CreateTopicsOptions().timeoutMs(TIMEOUT_MS))
                     .all());
             log.info("Created topic {}", name());
         } catch (TopicExistsException e) {
             log.debug("Another service has created topic {}", name(), e);
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
         }
     }
 

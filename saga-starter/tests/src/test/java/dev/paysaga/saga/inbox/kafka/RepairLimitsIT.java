@@ -24,12 +24,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** A repair sends only what was lost, holds up nothing else, and ends. */
 @Timeout(600)
@@ -75,27 +72,27 @@ final class RepairLimitsIT extends PublisherAndConsumer {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void what_a_size_limit_removes_is_not_refilled(CapturedOutput log) throws Exception {
+    void what_a_size_limit_removes_is_not_refilled() throws Exception {
         try (var strict = KafkaBroker.startEmbedded(
                 listeners -> Map.of("log.retention.check.interval.ms", "500", "log.initial.task.delay.ms", "500"))) {
             broker = strict;
-            new TopicDamage(broker).create(BUMPS, Map.of("retention.bytes", "1", "segment.ms", "1"));
+            new TopicDamage(broker).create(BUMPS, Map.of("segment.ms", "1"));
             try (var publisher = publisher()) {
                 await("the noted topic", () -> publisher.count("outbox_topics") == 1);
+                await("the start", publisher.consumers::isListening);
+                new TopicDamage(broker).set(BUMPS, "retention.bytes", "1");
                 relay(publisher, "removed");
                 relay(publisher, "kept");
 
                 await("the noted deletion", () -> publisher.count("outbox_topics where kept_from[1] > 0") == 1);
                 assertThat(copies()).isEmpty();
-                await("the warning", () -> log.getAll().contains("--topic bumps --add-config retention.bytes=-1"));
             }
         }
     }
 
     @Test
     void after_two_resends_one_work_order_names_the_cause_and_events_continue() throws Exception {
-        damage.create(BUMPS, Map.of("retention.bytes", "1048576"));
+        damage.create(BUMPS, Map.of());
         try (var publisher = publisher()) {
             consume(publisher, "read");
             relay(publisher, "lost");
@@ -113,16 +110,19 @@ final class RepairLimitsIT extends PublisherAndConsumer {
         }
         damage.deleteRecords(BUMPS);
 
-        try (var publisher = publisher();
-                var consumer = consumer(Map.of())) {
-            relay(publisher, "new");
+        try (var publisher = publisher()) {
+            await("the start", publisher.consumers::isListening);
+            damage.set(BUMPS, "retention.bytes", "1048576");
+            try (var consumer = consumer(Map.of())) {
+                relay(publisher, "new");
 
-            awaitNotes(consumer, "read", "new");
-            assertThat(workOrders(consumer))
-                    .singleElement()
-                    .asString()
-                    .contains("twice", "1048576 bytes", "retention.bytes=-1");
-            assertThat(repairMessages()).isEqualTo(4);
+                awaitNotes(consumer, "read", "new");
+                assertThat(workOrders(consumer))
+                        .singleElement()
+                        .asString()
+                        .contains("twice", "1048576 bytes", "retention.bytes=-1");
+                assertThat(repairMessages()).isEqualTo(4);
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,6 +62,36 @@ final class TopicSettingsIT extends PublisherAndConsumer {
                 second.shutdown();
                 second.awaitShutdown();
             }
+        }
+    }
+
+    @Test
+    void created_topics_do_not_inherit_unsafe_defaults() throws Exception {
+        try (var unsafe = KafkaBroker.startEmbedded(listeners -> Map.of(
+                        "log.cleanup.policy",
+                        "compact",
+                        "log.retention.bytes",
+                        "1000000",
+                        "log.retention.hours",
+                        "1"));
+                var admin = Admin.create(Map.of("bootstrap.servers", unsafe.bootstrapServers()))) {
+            broker = unsafe;
+            try (var consumer = consumer(Map.of())) {
+                await("listening", consumer.consumers::isListening);
+            }
+
+            var topic = new ConfigResource(ConfigResource.Type.TOPIC, BUMPS);
+            assertThat(admin.describeConfigs(List.of(topic))
+                            .all()
+                            .get()
+                            .get(topic)
+                            .entries())
+                    .map(setting -> setting.name() + "=" + setting.value())
+                    .contains(
+                            "cleanup.policy=delete",
+                            "retention.bytes=-1",
+                            "retention.ms=604800000",
+                            "min.insync.replicas=1");
         }
     }
 
