@@ -142,7 +142,8 @@ class SeveralIT extends PagesServer {
             ids.add(openMoney(i + 1));
         }
         jdbc.update("""
-                insert into orders_seen (order_id, merchant_id, out_trade_no, reference) values (?, 'm', 'K-1', 'INV-1')
+                insert into orders_seen (order_id, merchant_id, out_trade_no, reference, last_event, last_at)
+                values (?, 'm', 'K-1', 'INV-1', 'OrderPlaced', now())
                 """, ids.getLast());
 
         List<String> rows = browser.get("/work-orders?csv=true&service=console")

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** A statement line whose money an operator has moved to or from an account. A deposit or withdrawal for it would count twice. */
 public record AssignedLine(UUID lineId, String text) {
 
+    /** Of one reference. Each hit is compared with all others. */
+    private static final int MOST_HITS = 100;
+
     /** Not the punctuation within a date, a time or an amount. */
     private static final String SEPARATORS = "(?!(?<=\\d)[.,:]\\d)[^\\p{L}\\p{N}]*+";
 
@@ -40,8 +43,9 @@ public record AssignedLine(UUID lineId, String text) {
             }
         }
         List<Hit> hits = references.stream()
-                .flatMap(reference ->
-                        occurrences(reference, "(?!-\\d)").map(found -> new Hit(reference, found.start(), found.end())))
+                .flatMap(reference -> occurrences(reference, "(?!-\\d)")
+                        .limit(MOST_HITS)
+                        .map(found -> new Hit(reference, found.start(), found.end())))
                 .toList();
         List<Hit> whole = hits.stream()
                 .filter(hit -> hits.stream().noneMatch(hit::isPartOf))

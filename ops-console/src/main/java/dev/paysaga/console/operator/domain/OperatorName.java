@@ -8,16 +8,23 @@ import java.util.regex.Pattern;
 public record OperatorName(String text) {
 
     private static final Pattern VALID = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} .'@+_-]{0,63}");
+    private static final String RULE =
+            "must begin with a letter or digit, and have at most 64 letters, digits, spaces and . ' @ + _ -";
+
+    /** Normalizing a run of combining marks takes quadratic time. */
+    private static final int LONGEST_INPUT = 1_000;
 
     /** @throws IllegalArgumentException with the rule, if the name breaks it */
     public OperatorName {
+        if (text.length() > LONGEST_INPUT) {
+            throw new IllegalArgumentException(RULE);
+        }
         text = Normalizer.normalize(text.replaceAll("\\p{Cf}", ""), Normalizer.Form.NFKC)
                 .replace('’', '\'')
                 .replaceAll("(?U)\\s+", " ")
                 .strip();
         if (!VALID.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    "must begin with a letter or digit, and have at most 64 letters, digits, spaces and . ' @ + _ -");
+            throw new IllegalArgumentException(RULE);
         }
     }
 

@@ -93,15 +93,17 @@ public record PaymentRequest(
 
     /** In its normal form, so that de_de repeats de-DE. A language has two or three letters, although BCP 47 reserves longer ones. */
     private static String languageTag(String typed, Validator check) {
-        try {
-            Locale parsed = new Locale.Builder()
-                    .setLanguageTag(typed.strip().replace('_', '-'))
-                    .build();
-            if (parsed.getLanguage().matches("[a-z]{2,3}") && typed.length() <= LONGEST_LOCALE) {
-                return parsed.toLanguageTag();
+        if (typed.length() <= LONGEST_LOCALE) {
+            try {
+                Locale parsed = new Locale.Builder()
+                        .setLanguageTag(typed.strip().replace('_', '-'))
+                        .build();
+                if (parsed.getLanguage().matches("[a-z]{2,3}")) {
+                    return parsed.toLanguageTag();
+                }
+            } catch (IllformedLocaleException malformed) {
+                // Rejected below.
             }
-        } catch (IllformedLocaleException malformed) {
-            // Rejected below.
         }
         check.reject(
                 "payment.locale", "must be one language tag, such as de or pt-BR; omit it for the browser's language");
