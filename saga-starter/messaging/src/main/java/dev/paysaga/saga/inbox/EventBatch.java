@@ -86,11 +86,11 @@ final class EventBatch<W> {
      * Processes the events of a poll.
      *
      * @param position is stored with the effects
+     * @param trip may have statements that begin the transaction
      * @throws UnexpectedFailures if reactions failed other than by refusing their event
      */
-    void process(List<InboxRecord> records, PollPosition position) {
+    void process(List<InboxRecord> records, PollPosition position, RoundTrip trip) {
         received = records.size();
-        var trip = new RoundTrip(jdbc);
         position.compare(trip);
         insertAndDecide(firstOfEachId(records), parkingLot.lockWaiting(queues(records), trip), trip);
         if (!failures.isEmpty()) {

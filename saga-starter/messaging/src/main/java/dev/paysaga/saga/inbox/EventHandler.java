@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  * class. A second parameter of type {@link ReceivedEvent} gets the id, key and time.
  *
  * <p>Each event has its own transaction, which also writes the inbox. So changes made with JPA or JDBC, and published events, take
- * effect once. Events of one key are handled in order. If the method keeps failing, the event is parked, and later events of
+ * effect once. Events of one key are handled in order, and different keys concurrently, at {@code REPEATABLE READ} unless the
+ * method's {@code @Transactional} names another level. If the method keeps failing, the event is parked, and later events of
  * its key wait. Outages and I/O errors are retried without limit. The properties {@code saga.handlers.*} change both.
  */
 @Documented

@@ -2,10 +2,15 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.outbox.EventPublisher;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.Connection;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -61,14 +66,15 @@ final class HandlerInvoker {
         }
         try {
             transaction.executeWithoutResult(status -> {
+                Connection connection =
+                        jdbc.execute((ConnectionCallback<Connection>) DataSourceUtils::getTargetConnection);
                 publisher.causedBy(
                         event.id(),
                         event.traceparent(),
-                        () -> slow.measure(method, event, () -> method.invoke(beans, event)));
+                        () -> slow.invoke(method, event, connection, () -> method.invoke(beans, event)));
                 Assert.state(!status.isRollbackOnly(), "it returned, but its transaction is marked rollback-only");
                 status.flush();
-                // Fails if the method swallowed an SQL error. PostgreSQL would turn the commit into a silent rollback.
-                jdbc.execute("select 1");
+                requireNoSwallowedError();
                 if (!TransactionSynchronizationManager.getSynchronizations().isEmpty()) {
                     checkAfterListeners();
                 }
@@ -79,12 +85,21 @@ final class HandlerInvoker {
         }
     }
 
+    /** PostgreSQL would turn the commit into a silent rollback. The driver knows that without a round trip; a statement names the error. */
+    private void requireNoSwallowedError() {
+        TransactionState state = jdbc.execute((Connection connection) ->
+                connection.unwrap(BaseConnection.class).getTransactionState());
+        if (state != TransactionState.OPEN) {
+            jdbc.execute("select 1");
+        }
+    }
+
     /** The same check after the BEFORE_COMMIT listeners of the method's application events. */
     private void checkAfterListeners() {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                jdbc.execute("select 1");
+                requireNoSwallowedError();
             }
         });
     }

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -24,6 +26,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.util.Assert;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
@@ -33,6 +38,8 @@ import org.springframework.util.StringUtils;
 record HandlerMethod(String bean, Class<?> beanClass, Method method, String topic) {
     /** Conditions search all beans several times. */
     private static final Map<Class<?>, Map<Method, EventHandler>> ANNOTATED = new ConcurrentReferenceHashMap<>();
+
+    private static final TransactionAttributeSource TRANSACTIONS = new AnnotationTransactionAttributeSource(false);
 
     private static final Set<Integer> JOINING = Set.of(
             TransactionDefinition.PROPAGATION_REQUIRED,
@@ -97,8 +104,7 @@ record HandlerMethod(String bean, Class<?> beanClass, Method method, String topi
                         || catalog.schemasOf(topic).stream()
                                 .anyMatch(schema -> schema.getFullName().equals(type())),
                 "takes an Avro event that the EventCatalog does not list for " + topic);
-        var transactional = new AnnotationTransactionAttributeSource(false)
-                .getTransactionAttribute(method, method.getDeclaringClass());
+        TransactionAttribute transactional = transactional();
         require(
                 (transactional == null
                                 || JOINING.contains(transactional.getPropagationBehavior())
@@ -106,6 +112,21 @@ record HandlerMethod(String bean, Class<?> beanClass, Method method, String topi
                         && !AnnotatedElementUtils.hasAnnotation(method, Async.class)
                         && !AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class),
                 "must run in the inbox's transaction: remove @Async, or the propagation or manager of @Transactional");
+    }
+
+    private @Nullable TransactionAttribute transactional() {
+        return TRANSACTIONS.getTransactionAttribute(method, method.getDeclaringClass());
+    }
+
+    /** As its {@code @Transactional} declares. */
+    Isolation isolation() {
+        int level = transactional() instanceof TransactionAttribute declared
+                ? declared.getIsolationLevel()
+                : Isolation.DEFAULT.value();
+        return Stream.of(Isolation.values())
+                .filter(one -> one.value() == level)
+                .findFirst()
+                .orElseThrow();
     }
 
     void require(boolean condition, String rule) {

@@ -49,6 +49,12 @@ final class HandlerMethods implements Participant<Object> {
         return of(topic).keySet();
     }
 
+    /** Null if no method takes the event. */
+    @Nullable
+    HandlerMethod methodFor(InboxRecord event) {
+        return event.body() == null ? null : of(event.topic()).get(JsonEvent.typeOf(event.body()));
+    }
+
     private Map<String, HandlerMethod> of(String topic) {
         return byTopicAndType.getOrDefault(topic, Map.of());
     }

@@ -2,8 +2,11 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.IntegrationProperties;
 import dev.paysaga.saga.SagaDatabase;
+import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.SagaSwitch;
 import dev.paysaga.saga.SagaSwitchAutoConfiguration;
+import dev.paysaga.saga.inbox.keys.HandlerThreads;
+import dev.paysaga.saga.inbox.keys.Handlers;
 import dev.paysaga.saga.outbox.EventPublisher;
 import dev.paysaga.saga.outbox.OutboxAutoConfiguration;
 import dev.paysaga.saga.parking.ParkedEvents;
@@ -11,6 +14,8 @@ import dev.paysaga.saga.parking.ParkedEventsEndpoint;
 import dev.paysaga.saga.parking.ParkedEventsWebExtension;
 import dev.paysaga.wire.EventCatalog;
 import java.util.Objects;
+import java.util.Set;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -19,6 +24,9 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -35,6 +43,10 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Conditional(SagaSwitch.On.class)
 @EnableConfigurationProperties(HandlerProperties.class)
 public final class HandlerMethodsAutoConfiguration {
+
+    /** Assumed for a pool that does not tell its size. */
+    private static final int USUAL_POOL_SIZE = 10;
+
     @Bean
     @Conditional(InUse.class)
     @ConditionalOnMissingBean
@@ -50,8 +62,8 @@ public final class HandlerMethodsAutoConfiguration {
 
     @Bean
     @Conditional(InUse.class)
-    SlowHandlers sagaSlowHandlers(SagaDatabase database) {
-        return new SlowHandlers(database.jdbc());
+    SlowHandlers sagaSlowHandlers(SagaDatabase database, HandlerProperties properties) {
+        return new SlowHandlers(database.jdbc(), properties.timeout());
     }
 
     @Bean
@@ -70,7 +82,29 @@ public final class HandlerMethodsAutoConfiguration {
                 HandlerMethod.findAll(beans, environment),
                 catalog,
                 new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow),
-                new HandlerRetries(properties, stalled, slow, database.jdbc()));
+                new HandlerRetries(properties, stalled, slow, new HandlerIsolation(database.jdbc())));
+    }
+
+    @Bean
+    @Conditional(InUse.class)
+    Handlers sagaHandlers(
+            HandlerMethods methods,
+            SlowHandlers slow,
+            InboxProcessor processor,
+            HandlerProperties properties,
+            SagaProperties saga,
+            DataSource dataSource,
+            ObjectProvider<DataSourcePoolMetadataProvider> pools) {
+        DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(
+                        pools.orderedStream().toList())
+                .getDataSourcePoolMetadata(dataSource);
+        int connections = pool != null && pool.getMax() instanceof Integer most && most > 0 ? most : USUAL_POOL_SIZE;
+        var threads = new HandlerThreads(
+                (record, position, ended) -> Lane.FORWARD.run(() -> processor.attempt(record, position, ended)),
+                properties.concurrencyFor(connections),
+                saga.consumer().firstBackOff(),
+                saga.consumer().maxBackOff());
+        return new Handlers(methods.topics().getOrDefault(Lane.FORWARD, Set.of()), threads, slow::hanging);
     }
 
     /** Runs when the actual classes of all beans are known. */

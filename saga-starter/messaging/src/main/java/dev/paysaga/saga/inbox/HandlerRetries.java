@@ -2,101 +2,150 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.inbox.HandlerInvoker.HandlerFailed;
 import dev.paysaga.saga.inbox.StalledEvents.Stall;
+import dev.paysaga.saga.inbox.keys.Attempts;
+import dev.paysaga.saga.inbox.keys.Attempts.Outcome;
 import dev.paysaga.saga.parking.Reprocessor.Attempt;
+import dev.paysaga.wire.internal.ControlCharacters;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.JdbcOperations;
-import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.transaction.annotation.Isolation;
 
-/**
- * Attempts one event of an {@link EventHandler} until it is handled or parked. After a temporary failure it fails the poll instead,
- * which the lane fetches again after a pause.
- */
+/** Attempts an event of an {@link EventHandler}, and decides what follows a failure. Thread-safe. */
 final class HandlerRetries {
-    /** A poll that has taken longer is failed before the next pause, so that it ends within {@code max.poll.interval.ms}. */
-    private static final long POLL_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** Of the attempts that follow an optimistic locking failure, each so many is a {@link ConflictProbe}. */
-    private static final int PROBE_INTERVAL = 5;
+    private static final String UNIQUE_VIOLATION = "23505";
 
-    private static final long LONGEST_CONFLICT_PAUSE_MILLIS = 200;
+    /** Two events that both create a missing row violate its key. The attempt after these runs alone. */
+    private static final int RACES_FOR_A_KEY = 2;
+
+    /** So many optimistic locking failures are no failed attempts, where real conflicts can cause them. */
+    private static final int FREE_CONFLICTS = 20;
 
     private static final Logger log = LoggerFactory.getLogger(HandlerRetries.class);
 
     private final HandlerProperties properties;
     private final StalledEvents stalled;
     private final SlowHandlers slow;
-    private final JdbcOperations jdbc;
+    private final HandlerIsolation isolation;
 
     /** Its message is the reason that health shows. */
     static final class EventStalled extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        EventStalled(StalledEvents.Entry event, Throwable cause) {
-            super(
-                    "event " + event.id() + " with the key " + event.key() + " in " + event.topic() + ": "
-                            + event.reason(),
-                    cause);
+        EventStalled(String reason, Throwable cause) {
+            super(reason, cause);
         }
     }
 
-    HandlerRetries(HandlerProperties properties, StalledEvents stalled, SlowHandlers slow, JdbcOperations jdbc) {
-        this.jdbc = jdbc;
+    private record Kept(UUID id, StalledEvents stalled) implements Attempts.Stall {
+
+        @Override
+        public boolean isToBeParked() {
+            return stalled.find(id) instanceof Stall stall && stall.parkBecause() != null;
+        }
+
+        @Override
+        public void forget() {
+            stalled.ended(id);
+        }
+    }
+
+    HandlerRetries(HandlerProperties properties, StalledEvents stalled, SlowHandlers slow, HandlerIsolation isolation) {
         this.properties = properties;
         this.stalled = stalled;
         this.slow = slow;
+        this.isolation = isolation;
     }
 
     /**
-     * Thread-safe.
+     * Makes all attempts on the calling thread, for a catch-up or a repair.
      *
-     * @param pollBegan by {@link System#nanoTime()}
+     * @throws EventStalled after a temporary failure
      */
-    void run(InboxRecord event, long pollBegan, TransactionOperations transaction, Attempt attempt) {
+    void run(InboxRecord event, Isolation declared, Attempt work) {
         while (true) {
-            Stall stall = stalled.find(event.id());
-            String parkBecause = stall == null ? null : stall.parkBecause();
-            boolean probes = false;
-            if (stall != null && parkBecause == null) {
-                pause(stall);
-                probes = stall.kind() == FailureKind.CONFLICT && stall.conflicts() % PROBE_INTERVAL == 0;
-            }
-
-            TransactionOperations used = probes ? new ConflictProbe(jdbc, transaction) : transaction;
-            try {
-                slow.watch(() -> {
-                    attempt.accept(used, parkBecause);
-                    return null;
-                });
-                stalled.ended(event.id());
-                return;
-            } catch (RuntimeException e) {
-                if (e instanceof DatabaseBehind || parkBecause != null) {
-                    throw e;
+            var outcome = new AtomicReference<@Nullable Outcome>();
+            attempt(
+                    event,
+                    declared,
+                    work,
+                    ended -> outcome.set(ended instanceof Attempts.Hanging hangs ? hangs.then() : ended));
+            stalled.release(event.id());
+            switch (outcome.get()) {
+                case Attempts.Finished finished -> {
+                    return;
                 }
-                afterFailure(event, e, probes ? stall : null, pollBegan);
+                case Attempts.Displaced displaced -> throw displaced.cause();
+                case Attempts.Unavailable failure -> throw new EventStalled(failure.reason(), failure.cause());
+                case Attempts.Failed failed -> sleep(failed.pause());
+                case null, default -> sleep(Duration.ofMillis(10));
             }
         }
     }
 
-    /** @param probed the conflict that this attempt has probed; null for an ordinary attempt */
-    private void afterFailure(InboxRecord event, RuntimeException thrown, @Nullable Stall probed, long pollBegan) {
+    /** As {@link Attempts#attempt}. */
+    void attempt(InboxRecord event, Isolation declared, Attempt work, Consumer<Outcome> ended) {
+        Stall stall = stalled.find(event.id());
+        String parkBecause = stall == null ? null : stall.parkBecause();
+        HandlerIsolation.Start start = start(declared, stall == null ? 0 : stall.races());
+        var abandoned = new AtomicBoolean();
+        RuntimeException failure = null;
+        try {
+            slow.watch(
+                    () -> {
+                        work.accept(start::addTo, parkBecause);
+                        return null;
+                    },
+                    expired -> {
+                        abandoned.set(true);
+                        ended.accept(new Attempts.Hanging(afterFailure(event, expired, start)));
+                    });
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+        if (abandoned.get()) {
+            return;
+        }
+        if (failure == null) {
+            stalled.ended(event.id());
+            ended.accept(new Attempts.Finished());
+        } else if (failure instanceof DatabaseBehind behind) {
+            stalled.ended(event.id());
+            ended.accept(new Attempts.Displaced(behind));
+        } else if (parkBecause != null) {
+            throw failure;
+        } else {
+            ended.accept(afterFailure(event, failure, start));
+        }
+    }
+
+    HandlerIsolation.Start start(Isolation declared, int races) {
+        return isolation.start(declared, races);
+    }
+
+    private Outcome afterFailure(InboxRecord event, RuntimeException thrown, HandlerIsolation.Start start) {
         Throwable failure = thrown instanceof UnexpectedFailures all
                 ? all.byEvent().values().iterator().next()
                 : thrown;
         // The application's declarations do not apply to the inbox's own statements.
         Throwable cause = failure instanceof HandlerFailed failed ? failed.thrown() : failure;
-        FailureKind kind =
-                failure instanceof HandlerFailed ? FailureKind.of(cause, properties) : FailureKind.byDefault(cause);
-        Stall stall = probed == null
-                ? stalled.failed(event, kind, FailureClassifier.reason(failure))
-                : stalled.failed(
-                        event,
-                        kind == FailureKind.CONFLICT ? FailureKind.UNEXPECTED : kind,
-                        probed.entry().reason());
+        FailureKind kind = refine(
+                failure instanceof HandlerFailed ? FailureKind.of(cause, properties) : FailureKind.byDefault(cause),
+                cause,
+                stalled.find(event.id()),
+                start);
+        Stall stall = stalled.failed(event, kind, FailureClassifier.reason(failure));
+        String reason = ControlCharacters.escape(stall.entry().reason());
+        String key = ControlCharacters.escape(event.key());
+        var kept = new Kept(event.id(), stalled);
 
         if (kind == FailureKind.FINAL || stall.unexpected() >= properties.attempts()) {
             log.error(
@@ -105,40 +154,51 @@ final class HandlerRetries {
                     stall.entry().attempts(),
                     failure);
             stalled.giveUp(event.id());
-        } else if (kind == FailureKind.TEMPORARY || System.nanoTime() - pollBegan > POLL_NANOS) {
-            throw new EventStalled(stall.entry(), cause);
-        } else if (stall.kind().isConflict()) {
-            log.debug(
-                    "Retrying event {} after a conflict: {}",
-                    event.id(),
-                    stall.entry().reason());
-        } else {
-            log.warn(
-                    "Attempt {} of {} failed for event {} (key {}): {}",
-                    stall.unexpected(),
-                    properties.attempts(),
-                    event.id(),
-                    event.key(),
-                    stall.entry().reason());
+            return new Attempts.Failed(kept, Duration.ZERO);
         }
+        if (kind == FailureKind.TEMPORARY) {
+            return new Attempts.Unavailable(
+                    kept,
+                    "event " + event.id() + " with the key " + key + " in " + event.topic() + ": " + reason,
+                    cause);
+        }
+        if (kind.isConflict()) {
+            log.debug("Retrying event {} after a conflict: {}", event.id(), reason);
+            return new Attempts.Conflict(kept);
+        }
+        log.warn(
+                "Attempt {} of {} failed for event {} (key {}): {}",
+                stall.unexpected(),
+                properties.attempts(),
+                event.id(),
+                key,
+                reason);
+        return new Attempts.Failed(kept, properties.pauseAfter(stall.unexpected()));
     }
 
-    /** The lane pauses after a temporary failure. Rivals pause for a random time, so that they do not collide again. */
-    private void pause(Stall stall) {
-        Duration pause = switch (stall.kind()) {
-            case UNEXPECTED -> properties.pauseAfter(stall.unexpected());
-            case RACE, CONFLICT ->
-                Duration.ofMillis(ThreadLocalRandom.current()
-                        .nextLong(Math.min(
-                                LONGEST_CONFLICT_PAUSE_MILLIS,
-                                10L * stall.entry().attempts())));
-            case TEMPORARY, FINAL -> Duration.ZERO;
-        };
+    /** Whether a concurrent transaction can be the cause depends on how the attempt ran. */
+    private static FailureKind refine(
+            FailureKind kind, Throwable cause, @Nullable Stall before, HandlerIsolation.Start start) {
+        if (kind == FailureKind.CONFLICT) {
+            return start.hasOneSnapshot() || before != null && before.conflicts() >= FREE_CONFLICTS
+                    ? FailureKind.UNEXPECTED
+                    : kind;
+        }
+        boolean duplicateKey = NestedExceptionUtils.getMostSpecificCause(cause) instanceof SQLException sql
+                && UNIQUE_VIOLATION.equals(sql.getSQLState());
+        return kind == FailureKind.UNEXPECTED
+                        && duplicateKey
+                        && (before == null || before.unexpected() == 0 && before.races() < RACES_FOR_A_KEY)
+                ? FailureKind.RACE
+                : kind;
+    }
+
+    private static void sleep(Duration pause) {
         try {
-            Thread.sleep(pause.minusNanos(System.nanoTime() - stall.failedNanos()));
+            Thread.sleep(pause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EventStalled(stall.entry(), e);
+            throw new EventStalled("interrupted before the next attempt", e);
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.AfterCommit;
 import dev.paysaga.saga.ImpossibleTransition;
+import dev.paysaga.saga.inbox.keys.Attempts;
+import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.outbox.Outbox;
 import dev.paysaga.saga.parking.MissingHandler;
 import dev.paysaga.saga.parking.ParkedEvent;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
@@ -65,6 +69,9 @@ public final class InboxProcessor implements Reprocessor {
     private final ParkingLot parkingLot;
     private final IntConsumer newEvents;
 
+    /** False for transactions that begin with statements of their own, and run while no lane does. */
+    private final boolean isolates;
+
     /** Makes the batch of one attempt, given the events to park with the reason of each. */
     private final Function<Map<UUID, String>, EventBatch<?>> newBatch;
 
@@ -89,9 +96,12 @@ public final class InboxProcessor implements Reprocessor {
         this.newEvents = count -> {};
         this.newBatch = poisoned ->
                 new EventBatch<>(consumer, participant, types, jdbc, inbox, parkingLot, outbox, traces, poisoned);
+        this.isolates = true;
     }
 
-    private InboxProcessor(InboxProcessor original, TransactionOperations transaction, IntConsumer newEvents) {
+    private InboxProcessor(
+            InboxProcessor original, TransactionOperations transaction, IntConsumer newEvents, boolean isolates) {
+        this.isolates = isolates;
         this.types = original.types;
         this.reader = original.reader;
         this.jdbc = original.jdbc;
@@ -105,12 +115,12 @@ public final class InboxProcessor implements Reprocessor {
 
     /** The same processor with other transactions, such as those of a recovery. */
     public InboxProcessor in(TransactionOperations other) {
-        return new InboxProcessor(this, other, newEvents);
+        return new InboxProcessor(this, other, newEvents, false);
     }
 
     /** The same processor, which reports after each commit how many events were not in the inbox. */
     public InboxProcessor counting(IntConsumer counter) {
-        return new InboxProcessor(this, transaction, counter);
+        return new InboxProcessor(this, transaction, counter, isolates);
     }
 
     /** The decodable events of these records, by {@link ReceivedEvent#id()}. */
@@ -155,9 +165,7 @@ public final class InboxProcessor implements Reprocessor {
         var records = new ArrayList<InboxRecord>(poll.size());
         for (var received : poll) {
             InboxRecord event = reader.read(received);
-            if (event.body() == null
-                    || types.handles(event.topic(), event.body())
-                    || types.isMissing(event.topic(), event.type())) {
+            if (isWanted(event)) {
                 records.add(event);
             }
         }
@@ -168,12 +176,29 @@ public final class InboxProcessor implements Reprocessor {
         metrics.ignored(poll.size() - records.size());
     }
 
+    private boolean isWanted(InboxRecord event) {
+        return event.body() == null
+                || types.handles(event.topic(), event.body())
+                || types.isMissing(event.topic(), event.type());
+    }
+
+    /** As {@link Attempts#attempt}, for a record in a topic of {@link EventHandler} methods. */
+    void attempt(ConsumerRecord<byte[], byte[]> record, PollPosition position, Consumer<Attempts.Outcome> ended) {
+        InboxRecord event = reader.read(record);
+        if (isWanted(event)) {
+            HandlerMethods methods = Objects.requireNonNull(reader.methodsFor(event.topic()));
+            methods.retries().attempt(event, isolation(event, methods), work(event, methods, position), ended);
+        } else {
+            metrics.ignored(1);
+            ended.accept(new Attempts.Finished());
+        }
+    }
+
     /**
      * Each event for an {@link EventHandler} gets a transaction of its own. Such methods lock rows in any order, and must not run again
      * because another event failed.
      */
     private void processInOrder(List<InboxRecord> records, PollPosition position) {
-        long began = System.nanoTime();
         int from = 0;
         for (int next = 1; next < records.size(); next++) {
             if (reader.methodsFor(records.get(next - 1).topic()) != null
@@ -181,40 +206,50 @@ public final class InboxProcessor implements Reprocessor {
                 if (from == 0) {
                     position.compare();
                 }
-                processPart(records.subList(from, next), PollPosition.NONE, began);
+                processPart(records.subList(from, next), PollPosition.NONE);
                 from = next;
             }
         }
-        processPart(records.subList(from, records.size()), position, began);
+        processPart(records.subList(from, records.size()), position);
     }
 
     /** @param records one event for a handler method, or any number for participants */
-    private void processPart(List<InboxRecord> records, PollPosition position, long pollBegan) {
+    private void processPart(List<InboxRecord> records, PollPosition position) {
         InboxRecord first = records.getFirst();
         HandlerMethods methods = reader.methodsFor(first.topic());
         if (methods == null) {
             processOrPark(records, new HashMap<>(), position);
         } else {
-            handle(first, methods, position, pollBegan);
+            methods.retries().run(first, isolation(first, methods), work(first, methods, position));
         }
     }
 
-    /** Handles or parks one event of an {@link EventHandler}, with all its attempts. Other keys may be handled concurrently. */
-    private void handle(InboxRecord event, HandlerMethods methods, PollPosition position, long pollBegan) {
-        Attempt attempt = (used, parkBecause) -> commit(
-                List.of(event), parkBecause == null ? Map.of() : Map.of(event.id(), parkBecause), position, used);
-        if (!event.hasKey() && parkingLot.waits(event.parkedId())) {
+    private static Isolation isolation(InboxRecord event, HandlerMethods methods) {
+        return methods.methodFor(event) instanceof HandlerMethod method ? method.isolation() : Isolation.DEFAULT;
+    }
+
+    private Attempt work(InboxRecord event, HandlerMethods methods, PollPosition position) {
+        return (start, parkBecause) -> {
             // No key blocks it, so each repetition of its poll would repeat its attempts and pauses.
-            attempt.accept(transaction, "parked before");
-        } else {
-            methods.retries().run(event, pollBegan, transaction, attempt);
-        }
+            String reason = parkBecause == null && !event.hasKey() && parkingLot.waits(event.parkedId())
+                    ? "parked before"
+                    : parkBecause;
+            var trip = new RoundTrip(jdbc);
+            if (reason == null && isolates && methods.methodFor(event) != null) {
+                start.accept(trip);
+            }
+            commit(List.of(event), reason == null ? Map.of() : Map.of(event.id(), reason), position, transaction, trip);
+        };
     }
 
     private void commit(
-            List<InboxRecord> records, Map<UUID, String> poisoned, PollPosition position, TransactionOperations used) {
+            List<InboxRecord> records,
+            Map<UUID, String> poisoned,
+            PollPosition position,
+            TransactionOperations used,
+            RoundTrip trip) {
         EventBatch<?> batch = newBatch.apply(poisoned);
-        attempt(batch, () -> used.executeWithoutResult(status -> batch.process(records, position)));
+        attempt(batch, () -> used.executeWithoutResult(status -> batch.process(records, position, trip)));
         newEvents.accept(batch.report(metrics));
     }
 
@@ -260,19 +295,27 @@ public final class InboxProcessor implements Reprocessor {
     }
 
     @Override
-    public boolean retryAsNew(ParkedEvent parked, TransactionOperations step, Attempt attempt) {
+    public boolean retryAsNew(ParkedEvent parked, Attempt attempt) {
         HandlerMethods methods = reader.methodsFor(parked.topic());
         InboxRecord event = methods == null ? null : reader.read(parked);
-        if (methods == null || event == null || event.body() == null) {
+        if (methods == null || event == null || methods.methodFor(event) == null) {
             return false;
         }
-        methods.retries().run(event, System.nanoTime(), step, attempt);
+        methods.retries().run(event, isolation(event, methods), attempt);
         return true;
     }
 
     @Override
     public void countParked() {
         AfterCommit.run(metrics::parked);
+    }
+
+    @Override
+    public @Nullable Consumer<RoundTrip> isolation(ParkedEvent parked, int races) {
+        HandlerMethods methods = reader.methodsFor(parked.topic());
+        return methods != null && methods.methodFor(reader.read(parked)) instanceof HandlerMethod method
+                ? methods.retries().start(method.isolation(), races)::addTo
+                : null;
     }
 
     @Override
@@ -315,7 +358,7 @@ public final class InboxProcessor implements Reprocessor {
         var failures = new HashMap<UUID, Integer>();
         for (int attempt = 1; ; attempt++) {
             try {
-                commit(records, poisoned, position, transaction);
+                commit(records, poisoned, position, transaction, new RoundTrip(jdbc));
                 return;
             } catch (UnexpectedFailures e) {
                 e.byEvent().forEach((id, failure) -> {
@@ -371,7 +414,7 @@ public final class InboxProcessor implements Reprocessor {
 
     private boolean isRealConflict(List<InboxRecord> records) {
         try {
-            commit(records, Map.of(), PollPosition.NONE, new ConflictProbe(jdbc, transaction));
+            commit(records, Map.of(), PollPosition.NONE, new ConflictProbe(jdbc, transaction), new RoundTrip(jdbc));
             return true;
         } catch (RuntimeException e) {
             FailureKind kind = FailureKind.byDefault(e);

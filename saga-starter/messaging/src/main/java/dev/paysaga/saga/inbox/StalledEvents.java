@@ -6,19 +6,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events whose {@link EventHandler} this replica is retrying. Other events of the same consumer thread wait for them, until
- * they succeed or are parked.
+ * The events whose {@link EventHandler} this replica is retrying. Later events of their keys wait for them.
  */
 public final class StalledEvents {
-    /** Kafka's default for {@code max.poll.interval.ms}. An event that has not failed for longer went to another replica. */
+    /** An event of a catch-up or a repair that has not failed for longer went to another replica. */
     private static final long STALE_NANOS = Duration.ofMinutes(5).toNanos();
 
     private final Map<UUID, Stall> stalls = new ConcurrentHashMap<>();
+
+    /** The events that never become stale, because a lane reports when it gives them up. */
+    private final Set<UUID> kept = ConcurrentHashMap.newKeySet();
 
     /**
      * @param id also identifies the event once it is parked
@@ -29,20 +32,20 @@ public final class StalledEvents {
 
     /**
      * @param unexpected the failures that count towards {@code saga.handlers.attempts}
+     * @param races the deadlocks and serialization failures since the last failure of another kind
      * @param conflicts the optimistic locking failures
      * @param failedNanos the latest failure, by {@link System#nanoTime()}
-     * @param kind of the latest failure
      * @param parkBecause null unless the next attempt is to park the event
      */
     record Stall(
             Entry entry,
             int unexpected,
+            int races,
             int conflicts,
             long failedNanos,
-            FailureKind kind,
             @Nullable String parkBecause) {
         Stall toBeParked(String reason) {
-            return new Stall(entry, unexpected, conflicts, failedNanos, kind, reason);
+            return new Stall(entry, unexpected, races, conflicts, failedNanos, reason);
         }
     }
 
@@ -58,7 +61,7 @@ public final class StalledEvents {
     }
 
     /**
-     * Has the event parked instead of its next attempt, so that other keys continue.
+     * Has the event parked instead of its next attempt.
      *
      * @return empty if this replica is not retrying such an event
      */
@@ -77,7 +80,8 @@ public final class StalledEvents {
     }
 
     Stall failed(InboxRecord event, FailureKind kind, String reason) {
-        Stall stall = stalls.compute(event.id(), (id, before) -> {
+        kept.add(event.id());
+        return stalls.compute(event.id(), (id, before) -> {
             var entry = before == null
                     ? new Entry(id, event.topic(), event.key(), reason, 1, Instant.now())
                     : new Entry(
@@ -85,13 +89,11 @@ public final class StalledEvents {
             return new Stall(
                     entry,
                     (before == null ? 0 : before.unexpected) + (kind == FailureKind.UNEXPECTED ? 1 : 0),
+                    kind == FailureKind.RACE ? (before == null ? 0 : before.races) + 1 : 0,
                     (before == null ? 0 : before.conflicts) + (kind == FailureKind.CONFLICT ? 1 : 0),
                     System.nanoTime(),
-                    kind,
                     before == null ? null : before.parkBecause);
         });
-        forgetStale();
-        return stall;
     }
 
     void giveUp(UUID id) {
@@ -101,10 +103,16 @@ public final class StalledEvents {
 
     void ended(UUID id) {
         stalls.remove(id);
+        release(id);
+    }
+
+    void release(UUID id) {
+        kept.remove(id);
     }
 
     private void forgetStale() {
         long now = System.nanoTime();
-        stalls.values().removeIf(stall -> now - stall.failedNanos() > STALE_NANOS);
+        stalls.values()
+                .removeIf(stall -> !kept.contains(stall.entry().id()) && now - stall.failedNanos() > STALE_NANOS);
     }
 }

@@ -1,5 +1,6 @@
 package dev.paysaga.saga.parking;
 
+import dev.paysaga.saga.jdbc.RoundTrip;
 import dev.paysaga.saga.parking.ParkedEvent.Status;
 import dev.paysaga.saga.parking.ParkedEvents.Outcome;
 import dev.paysaga.saga.parking.ParkedEvents.Release;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +28,8 @@ final class Redrive {
 
     /** How often an event is tried if the database, Kafka or the schema registry fails. */
     private static final int TRIES = 3;
+
+    private static final int TRIES_IN_CONFLICTS = 9;
 
     /** Held events that are read at once. When so many have failed temporarily, the others wait for the next run. */
     private static final int HELD_AT_ONCE = 100;
@@ -144,9 +148,14 @@ final class Redrive {
 
     private void processHeld(ParkedEvent event) {
         UUID id = event.id();
-        Attempt attempt = (used, parkBecause) -> used.execute(status ->
-                parkBecause == null ? reprocessHead(id, consumer, true) : leaveParked(id, parkBecause, null, consumer));
-        if (!processor.retryAsNew(event, transaction, attempt)) {
+        Attempt attempt = (start, parkBecause) -> {
+            if (parkBecause == null) {
+                process(id, start, consumer, true);
+            } else {
+                transaction.execute(status -> leaveParked(id, parkBecause, null, consumer));
+            }
+        };
+        if (!processor.retryAsNew(event, attempt)) {
             processHead(id, consumer, true);
         }
     }
@@ -155,9 +164,16 @@ final class Redrive {
     private Step processHead(UUID head, String actor, boolean held) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return Objects.requireNonNull(transaction.execute(status -> reprocessHead(head, actor, held)));
+                int races = attempt - 1;
+                return process(
+                        head,
+                        table.find(head)
+                                .map(event -> processor.isolation(event, races))
+                                .orElse(null),
+                        actor,
+                        held);
             } catch (RuntimeException e) {
-                boolean last = attempt == TRIES;
+                boolean last = attempt >= (processor.isConflict(e) ? TRIES_IN_CONFLICTS : TRIES);
                 if (processor.isTransient(e) ? last && processor.isConflict(e) : last || !held) {
                     return Objects.requireNonNull(transaction.execute(
                             status -> leaveParked(head, processor.reason(e), processor.cause(e), actor)));
@@ -169,7 +185,22 @@ final class Redrive {
         }
     }
 
-    private Step reprocessHead(UUID id, String actor, boolean held) {
+    /**
+     * A transaction with a single snapshot would miss an event that is queued meanwhile. So it only processes the event, and a second one
+     * continues the queue. After a crash between them, the next redrive finds the event in the inbox.
+     *
+     * @param start as {@link Reprocessor#isolation}
+     */
+    private Step process(UUID id, @Nullable Consumer<RoundTrip> start, String actor, boolean held) {
+        boolean processed = start != null
+                && Boolean.TRUE.equals(transaction.execute(status -> {
+                    new RoundTrip(jdbc).write(start);
+                    return table.lockHead(id) instanceof ParkedEvent head && processor.reprocess(head);
+                }));
+        return Objects.requireNonNull(transaction.execute(status -> reprocessHead(id, processed, actor, held)));
+    }
+
+    private Step reprocessHead(UUID id, boolean processed, String actor, boolean held) {
         ParkedEvent head = table.lockHead(id);
         if (head == null) {
             return Step.ended(Outcome.CLOSED_BEFORE);
@@ -177,7 +208,7 @@ final class Redrive {
 
         boolean handled;
         try {
-            handled = processor.reprocess(head);
+            handled = processed || processor.reprocess(head);
         } catch (MissingHandler missing) {
             return hold(head, missing, actor, !held);
         }

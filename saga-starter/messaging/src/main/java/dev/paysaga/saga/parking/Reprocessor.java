@@ -1,10 +1,11 @@
 package dev.paysaga.saga.parking;
 
+import dev.paysaga.saga.jdbc.RoundTrip;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.TransactionOperations;
 
 /** Processes parked events again. */
 public interface Reprocessor {
@@ -21,9 +22,9 @@ public interface Reprocessor {
     /** The {@linkplain MissingHandler#name names} of the handlers that this replica has, or knows to be removed. */
     List<String> handlers();
 
-    /** Processes an event in one of these transactions, or parks it if there is a reason. */
+    /** Processes an event in a transaction that begins with these statements, or parks it if there is a reason. */
     @FunctionalInterface
-    interface Attempt extends BiConsumer<TransactionOperations, @Nullable String> {}
+    interface Attempt extends BiConsumer<Consumer<RoundTrip>, @Nullable String> {}
 
     /**
      * Gives the event of a handler method the attempts that it would get on arrival.
@@ -31,7 +32,15 @@ public interface Reprocessor {
      * @return false, without an attempt, for all other events
      * @throws RuntimeException after a temporary failure
      */
-    boolean retryAsNew(ParkedEvent parked, TransactionOperations transaction, Attempt attempt);
+    boolean retryAsNew(ParkedEvent parked, Attempt attempt);
+
+    /**
+     * The statements that must begin the transaction of this event; null if it needs none.
+     *
+     * @param races how many earlier attempts have failed
+     */
+    @Nullable
+    Consumer<RoundTrip> isolation(ParkedEvent parked, int races);
 
     /** Counts an event that was queued or held, and needs an operator once the caller's transaction has committed. */
     void countParked();

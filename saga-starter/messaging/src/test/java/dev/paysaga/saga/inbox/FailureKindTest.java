@@ -35,6 +35,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
 final class FailureKindTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final HandlerProperties DECLARED = new HandlerProperties(
+            null,
+            SECOND,
             3,
             SECOND,
             List.of(NumberFormatException.class, UnsupportedOperationException.class),
@@ -90,9 +92,9 @@ final class FailureKindTest {
     void contradictory_declarations_are_refused() {
         List<Class<?>> io = List.of(IOException.class);
 
-        assertThatThrownBy(() -> new HandlerProperties(3, SECOND, io, io, List.of()))
+        assertThatThrownBy(() -> new HandlerProperties(null, SECOND, 3, SECOND, io, io, List.of()))
                 .hasMessageContaining("both");
-        assertThatThrownBy(() -> new HandlerProperties(3, SECOND, io, List.of(String.class), List.of()))
+        assertThatThrownBy(() -> new HandlerProperties(null, SECOND, 3, SECOND, io, List.of(String.class), List.of()))
                 .hasMessageContaining("java.lang.String");
     }
 }

@@ -22,7 +22,6 @@ import org.springframework.samples.mailroom.Mailroom.Call;
 import org.springframework.samples.mailroom.Mailroom.Letter;
 import org.springframework.web.client.HttpServerErrorException;
 
-/** All keys share one partition, so an event that is being retried delays the others. */
 final class HandlerFailuresIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration BACK_OFF = Duration.ofMillis(100);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.samples.mailroom.Mailroom.Letter;
 
-/** PostgreSQL ends the transaction of a handler that takes too long. All keys share one partition. */
+/** PostgreSQL ends the transaction of a handler that takes too long. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
 final class TransactionLimitIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -116,8 +116,12 @@ final class TransactionLimitIT {
     private static void handle(Delay delay) {
         var behind = new Letter("behind " + delay);
         MAIL.publish(delay.name(), new Parcel(delay));
-        MAIL.publish("other", behind);
-        await().atMost(PATIENCE).until(() -> MAIL.bean(Mailroom.class).handled.contains(behind));
+        MAIL.publish(delay.name(), behind);
+        await().atMost(PATIENCE)
+                .until(() -> MAIL.bean(Mailroom.class).handled.contains(behind)
+                        || !MAIL.bean(ParkedEvents.class)
+                                .list(ParkedEvent.Status.QUEUED, null, delay.name(), null, 1)
+                                .isEmpty());
     }
 
     private List<ParkedEvent> parkedFor(Delay delay) {

@@ -14,6 +14,7 @@ import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.inbox.Participants;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.Preparation;
 import dev.paysaga.saga.outbox.Outbox;
+import dev.paysaga.saga.inbox.keys.Handlers;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.recovery.ConsumedLog;
 import dev.paysaga.saga.recovery.Recovery;
@@ -204,8 +205,9 @@ public final class ConsumerConfiguration {
 
     /** The name is part of {@code /actuator/health}. */
     @Bean("listeningHealthIndicator")
-    ConsumerHealth consumerHealth(ConsumerLifecycle consumers, ObjectProvider<ParkedEvents> parked) {
-        return new ConsumerHealth(consumers, parked.getIfAvailable());
+    ConsumerHealth consumerHealth(
+            ConsumerLifecycle consumers, ObjectProvider<ParkedEvents> parked, ObjectProvider<Handlers> handlers) {
+        return new ConsumerHealth(consumers, parked.getIfAvailable(), handlers.getIfAvailable());
     }
 
     /** For a service that only publishes events. */
@@ -235,6 +237,7 @@ public final class ConsumerConfiguration {
                 TakeoverProperties takeover,
                 ObjectProvider<Participant<?>> participant,
                 ObjectProvider<InboxProcessor> processor,
+                ObjectProvider<Handlers> handlers,
                 CompensationLimit limit,
                 GapWatch gaps,
                 SagaDatabase database,
@@ -246,6 +249,7 @@ public final class ConsumerConfiguration {
                     takeover,
                     participant(participant),
                     processor.getObject(),
+                    handlers.getIfAvailable(),
                     limit,
                     gaps,
                     database.jdbc(),

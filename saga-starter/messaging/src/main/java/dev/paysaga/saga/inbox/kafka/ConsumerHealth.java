@@ -2,8 +2,10 @@ package dev.paysaga.saga.inbox.kafka;
 
 import dev.paysaga.saga.inbox.FailureClassifier;
 import dev.paysaga.saga.inbox.kafka.LaneListener.Failure;
+import dev.paysaga.saga.inbox.keys.Handlers;
 import dev.paysaga.saga.parking.ParkedEvents;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.Health;
@@ -19,8 +21,10 @@ final class ConsumerHealth implements HealthIndicator {
 
     private final ConsumerLifecycle consumers;
     private final @Nullable ParkedEvents parked;
+    private final @Nullable Handlers handlers;
 
-    ConsumerHealth(ConsumerLifecycle consumers, @Nullable ParkedEvents parked) {
+    ConsumerHealth(ConsumerLifecycle consumers, @Nullable ParkedEvents parked, @Nullable Handlers handlers) {
+        this.handlers = handlers;
         this.consumers = consumers;
         this.parked = parked;
     }
@@ -48,6 +52,10 @@ final class ConsumerHealth implements HealthIndicator {
             } else {
                 health.withDetail(name, consumers.isListening() ? "listening" : "not yet listening");
             }
+        }
+        List<String> hanging = handlers == null ? List.of() : handlers.hanging().get();
+        if (!hanging.isEmpty()) {
+            health.down().withDetail("hanging", hanging);
         }
         countParked(health);
         return health.build();

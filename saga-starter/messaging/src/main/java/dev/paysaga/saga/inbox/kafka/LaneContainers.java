@@ -7,11 +7,13 @@ import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.Participant;
 import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.ConsumerLifecycle.LaneContainer;
+import dev.paysaga.saga.inbox.keys.Handlers;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -57,8 +59,8 @@ record LaneContainers(
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
     /**
-     * The group's offsets are committed this often, and not with each poll, which would wait for the broker. The offsets in the
-     * database are exact, and the inbox drops the events that are read again after a crash.
+     * The group's offsets are committed this often, and not with each poll, which would wait for the broker. So are the positions of
+     * {@link HandlerPartitions} in the database. The inbox drops the events that are read again after a crash.
      */
     private static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
 
@@ -82,6 +84,7 @@ record LaneContainers(
             TakeoverProperties takeover,
             Participant<?> participant,
             InboxProcessor processor,
+            @Nullable Handlers handlers,
             CompensationLimit limit,
             Gaps gaps,
             JdbcOperations jdbc,
@@ -99,12 +102,21 @@ record LaneContainers(
                         group(properties, lane), ofLane, records -> lane.run(() -> processor.process(records)), null);
                 var positions = new LanePositions(jdbc, group(properties, lane));
                 Counter readAgain = readAgain(lane, meters);
+                HandlerPartitions handled = handlers == null || Collections.disjoint(ofLane, handlers.topics())
+                        ? null
+                        : new HandlerPartitions(handlers.topics(), handlers.threads(), positions);
                 var progress = new LaneProgress(
-                        lane, watch, positions, BUSY_COMPARISON_INTERVAL, databaseReplaced, readAgain::increment);
+                        lane,
+                        watch,
+                        positions,
+                        BUSY_COMPARISON_INTERVAL,
+                        databaseReplaced,
+                        readAgain::increment,
+                        handled == null ? LaneProgress.Unfinished.NONE : handled);
                 groups.add(new CatchUp.Group(ofLane, watch, positions, readAgain::increment));
                 int maxPollRecords = properties.consumer().maxPollRecords();
                 int maxPoll = lane == Lane.COMPENSATION ? limit.limitPoll(maxPollRecords) : maxPollRecords;
-                var listener = new LaneListener(lane, processor, limit, progress, watch, new Pacer(maxPoll));
+                var listener = new LaneListener(lane, processor, handled, limit, progress, watch, new Pacer(maxPoll));
                 Gauge.builder("paysaga.lane.stuck", listener, LaneListener::stuckSeconds)
                         .description("How long a lane has made no progress; 0 while it does")
                         .baseUnit("seconds")
@@ -120,7 +132,7 @@ record LaneContainers(
                         lane,
                         listener,
                         session,
-                        container(properties, lane, listener, settings, consumers, progress, session)));
+                        container(properties, lane, listener, settings, consumers, progress, session, handled)));
             }
         }
         var catchUp = new CatchUp(
@@ -163,19 +175,27 @@ record LaneContainers(
             ContainerProperties settings,
             ConsumerFactory<byte[], byte[]> consumers,
             LaneProgress progress,
-            ShortSession session) {
+            ShortSession session,
+            @Nullable HandlerPartitions handled) {
         String group = group(properties, lane);
         settings.setGroupId(group);
-        settings.setAckMode(AckMode.TIME);
-        settings.setAckTime(COMMIT_INTERVAL.toMillis());
         settings.setPollTimeout(POLL_TIMEOUT.toMillis());
         settings.setShutdownTimeout(SHUTDOWN_TIMEOUT.toMillis());
         settings.setMissingTopicsFatal(false);
         settings.setAuthExceptionRetryInterval(AUTHORIZATION_RETRY);
         var idle = new IdlePartitions();
-        idle.watch(settings, listener);
-        var container =
-                PlacedContainers.of(consumers, settings, progress, properties.consumer(), session::recordRefusal);
+        PlacedContainers.BeforePoll beforePoll = consumer -> {};
+        if (handled == null) {
+            settings.setAckMode(AckMode.TIME);
+            settings.setAckTime(COMMIT_INTERVAL.toMillis());
+            idle.watch(settings, listener);
+        } else {
+            settings.setAckMode(AckMode.MANUAL);
+            settings.setMessageListener(listener);
+            beforePoll = new HandlerPolls(handled, progress, COMMIT_INTERVAL);
+        }
+        var container = PlacedContainers.of(
+                consumers, settings, progress, beforePoll, properties.consumer(), session::recordRefusal);
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ListenerContainerPartitionIdleEvent partition) {
                 idle.commit(partition);

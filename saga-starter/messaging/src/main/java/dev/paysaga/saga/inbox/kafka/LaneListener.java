@@ -7,6 +7,7 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.saga.inbox.Lane;
 import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
+import dev.paysaga.saga.inbox.keys.HandlerThreads;
 import dev.paysaga.wire.internal.MetadataUpdates;
 import dev.paysaga.wire.internal.RecordSizes;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.BatchMessageListener;
 
-/** Passes the polls of one lane to the {@link InboxProcessor} and records whether they succeed. */
+/** Passes the polls of one lane to the {@link InboxProcessor} or the {@link HandlerPartitions}, and records whether they succeed. */
 final class LaneListener implements BatchMessageListener<byte[], byte[]> {
 
     /** A failed poll is retried within seconds. If it is not, the partition has gone to another replica. */
@@ -32,6 +33,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
 
     private final Lane lane;
     private final InboxProcessor processor;
+    private final @Nullable HandlerPartitions handled;
     private final CompensationLimit limit;
     private final LaneProgress progress;
     private final Gaps.Watch watch;
@@ -55,6 +57,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     LaneListener(
             Lane lane,
             InboxProcessor processor,
+            @Nullable HandlerPartitions handled,
             CompensationLimit limit,
             LaneProgress progress,
             Gaps.Watch watch,
@@ -62,6 +65,7 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
         this.watch = watch;
         this.lane = lane;
         this.processor = processor;
+        this.handled = handled;
         this.limit = limit;
         this.progress = progress;
         this.pacer = pacer;
@@ -108,8 +112,19 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
     private void process(InboxProcessor inbox, List<ConsumerRecord<byte[], byte[]>> poll, Runnable beforeWork) {
         metadata.ifUnchecked(() -> lane.run(watch::inspectIfRecreated));
         List<Step> steps = progress.steps(poll);
-        lane.run(() -> inbox.process(
-                progress.withoutForgotten(watch.withoutRepeats(poll)), beforeWork, progress.position(steps)));
+        lane.run(() -> {
+            List<ConsumerRecord<byte[], byte[]>> records = progress.withoutForgotten(watch.withoutRepeats(poll));
+            if (handled != null) {
+                records = handled.take(records, steps);
+            }
+            inbox.process(
+                    records,
+                    beforeWork,
+                    progress.position(steps.stream()
+                            .filter(step -> handled == null
+                                    || !handled.contains(step.partition().topic()))
+                            .toList()));
+        });
         progress.processed(steps);
     }
 
@@ -148,7 +163,11 @@ final class LaneListener implements BatchMessageListener<byte[], byte[]> {
         }
         long now = System.nanoTime();
         failures.values().removeIf(failure -> now - failure.lastNanos() > STALE_NANOS);
-        return Stream.concat(failures.values().stream(), progress.placement().waiting().stream())
+        Stream<Failure> ofKeys = handled != null && handled.threads().outage() instanceof HandlerThreads.Outage outage
+                ? Stream.of(new Failure(outage.sinceNanos(), now, outage.reason()))
+                : Stream.empty();
+        return Stream.of(failures.values().stream(), progress.placement().waiting().stream(), ofKeys)
+                .flatMap(some -> some)
                 .max(Comparator.comparingLong(failure -> now - failure.sinceNanos()))
                 .orElse(null);
     }

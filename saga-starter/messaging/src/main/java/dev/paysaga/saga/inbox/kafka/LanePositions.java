@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import static dev.paysaga.saga.jdbc.Rows.column;
 
 import dev.paysaga.saga.inbox.DatabaseBehind;
+import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The table {@code lane_positions}: the offset up to which the database has the effects, for each partition of one lane. */
@@ -35,15 +37,20 @@ record LanePositions(JdbcOperations jdbc, String lane) {
     private static final String STORE = """
             insert into lane_positions as p (lane, topic, partition, generation, next_offset)
             select known.lane, s.topic, s.partition, s.generation, s.next
-            from unnest(?::text[], ?::int[], ?::bigint[], ?::bigint[], ?::bigint[])
-                 as s (topic, partition, generation, confirmed, next)
+            from unnest(?::text[], ?::int[], ?::bigint[], ?::bigint[], ?::bigint[], ?::text[])
+                 as s (topic, partition, generation, confirmed, next, run)
             join lane_positions known on known.lane = ? and known.topic = s.topic and known.partition = s.partition
             where known.generation = s.generation and known.next_offset >= s.confirmed and known.next_offset < s.next
+                and (s.run is null or s.run = database_run())
             order by s.topic, s.partition
             on conflict (lane, topic, partition) do update
                 set next_offset = excluded.next_offset, updated_at = now()
                 where p.generation = excluded.generation and p.next_offset < excluded.next_offset
             """;
+
+    private static final String RUN_UNLESS_BEHIND = """
+            select database_run() from lane_positions
+            where lane = ? and topic = ? and partition = ? and generation = ? and next_offset >= ?""";
 
     /** Compares and stores in one statement. */
     private static final String ADVANCE = "with stored as (" + STORE + ")\n" + BEHIND;
@@ -54,8 +61,18 @@ record LanePositions(JdbcOperations jdbc, String lane) {
      * @param generation of the position that the lane was placed by
      * @param confirmed the offset that the database had stored; if it has a lower one now, it was replaced by an older copy
      * @param next the offset to store with this transaction
+     * @param run of the database, in which the effects before that offset were committed; null if they are part of this transaction
      */
-    record Step(TopicPartition partition, long generation, long confirmed, long next) {
+    record Step(
+            TopicPartition partition,
+            long generation,
+            long confirmed,
+            long next,
+            @Nullable String run) {
+
+        Step(TopicPartition partition, long generation, long confirmed, long next) {
+            this(partition, generation, confirmed, next, null);
+        }
 
         Step withoutProgress() {
             return new Step(partition, generation, confirmed, confirmed);
@@ -91,18 +108,38 @@ record LanePositions(JdbcOperations jdbc, String lane) {
     /**
      * Stores the progress of the lane, in the caller's transaction if there is one.
      *
+     * @return the steps that were not stored, because they belong to another run of the database
      * @throws DatabaseBehind if the database has a lower offset than it confirmed; nothing is stored for those partitions
      */
-    void advance(Collection<Step> steps) {
-        if (!steps.isEmpty()) {
-            var trip = new RoundTrip(jdbc);
-            refuseRows(
-                    ADVANCE,
-                    Stream.concat(advanced(steps).stream(), compared(steps).stream())
-                            .toList(),
-                    trip);
-            trip.send();
+    List<Step> advance(Collection<Step> steps) {
+        if (steps.isEmpty()) {
+            return List.of();
         }
+        var trip = new RoundTrip(jdbc);
+        refuseRows(
+                ADVANCE,
+                Stream.concat(advanced(steps).stream(), compared(steps).stream())
+                        .toList(),
+                trip);
+        List<Step> ofRuns = steps.stream().filter(step -> step.run() != null).toList();
+        Pending<List<String>> present =
+                ofRuns.isEmpty() ? List::of : trip.list((row, number) -> row.getString(1), "select database_run()");
+        trip.send();
+        return ofRuns.stream()
+                .filter(step -> !present.get().contains(step.run()))
+                .toList();
+    }
+
+    /** The present run of the database; empty if it has a lower offset than it confirmed, or the position was set since. */
+    Pending<List<String>> runUnlessBehind(Step step, RoundTrip trip) {
+        return trip.list(
+                (row, number) -> row.getString(1),
+                RUN_UNLESS_BEHIND,
+                lane,
+                step.partition().topic(),
+                step.partition().partition(),
+                step.generation(),
+                step.confirmed());
     }
 
     /** Has the round trip throw {@link DatabaseBehind} if the database has a lower offset than it confirmed. */
@@ -129,6 +166,7 @@ record LanePositions(JdbcOperations jdbc, String lane) {
     private List<Object> advanced(Collection<Step> steps) {
         var parameters = new ArrayList<>(compared(steps));
         parameters.add(parameters.size() - 1, column(steps, Long[]::new, Step::next));
+        parameters.add(parameters.size() - 1, column(steps, String[]::new, Step::run));
         return parameters;
     }
 

@@ -8,13 +8,16 @@ import dev.paysaga.saga.inbox.internal.Gaps;
 import dev.paysaga.saga.inbox.kafka.LanePositions.Step;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -53,6 +56,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     private final Duration comparisonInterval;
     private final Runnable databaseReplaced;
     private final LongConsumer readAgain;
+    private final Unfinished unfinished;
 
     /** Each consumer has a thread of its own. */
     private final ThreadLocal<Long> comparedNanos = ThreadLocal.withInitial(System::nanoTime);
@@ -65,6 +69,29 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     private volatile long storedNanos = System.nanoTime();
 
+    /** Events that are handled after their poll has returned. */
+    interface Unfinished {
+
+        Unfinished NONE = new Unfinished() {};
+
+        /** The part of this progress that passes no unfinished event. */
+        default Step limit(Step step) {
+            return step;
+        }
+
+        /** The database was restarted or replaced, and may lack events that have finished. */
+        default void inOtherRun(TopicPartition partition) {}
+
+        /** Lets the running events end, and starts no others. */
+        default void stop(Collection<TopicPartition> partitions) {}
+
+        /** The consumer gives up partitions with these stored positions. */
+        default void handOver(Consumer<?, ?> consumer, Map<TopicPartition, OffsetAndMetadata> stored) {}
+
+        /** These partitions are read again, or by another consumer. */
+        default void drop(Collection<TopicPartition> partitions) {}
+    }
+
     /**
      * @param comparisonInterval how often a consumer stores the offsets of all its partitions, which may have moved without an event
      * @param databaseReplaced called if the database lacks offsets that it had confirmed
@@ -76,7 +103,9 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
             LanePositions positions,
             Duration comparisonInterval,
             Runnable databaseReplaced,
-            LongConsumer readAgain) {
+            LongConsumer readAgain,
+            Unfinished unfinished) {
+        this.unfinished = unfinished;
         this.lane = lane;
         this.group = group;
         this.positions = positions;
@@ -128,8 +157,43 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     }
 
     private void store(List<Step> steps) {
-        positions.advance(steps);
-        AfterCommit.run(() -> confirm(steps));
+        var finished = new ArrayList<>(steps.stream().map(unfinished::limit).toList());
+        List<Step> refused = positions.advance(finished);
+        refused.forEach(step -> unfinished.inOtherRun(step.partition()));
+        finished.removeAll(refused);
+        AfterCommit.run(() -> confirm(finished));
+    }
+
+    /** The next offsets that the database has confirmed since the partitions were placed. */
+    Map<TopicPartition, OffsetAndMetadata> confirmed(Collection<TopicPartition> partitions) {
+        var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (TopicPartition partition : partitions) {
+            if (confirmed.get(partition) instanceof Long offset) {
+                offsets.put(partition, new OffsetAndMetadata(offset));
+            }
+        }
+        return offsets;
+    }
+
+    /** As {@link #compare}, unless there is nothing to store. */
+    void storeIfMoved(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+        compare(
+                consumer,
+                partitions,
+                step -> !Objects.equals(unfinished.limit(step).next(), confirmed.get(step.partition())));
+    }
+
+    /**
+     * Reads a partition again from its stored position. Must be called on the consumer's thread.
+     *
+     * @param otherwise is used if the database has confirmed no position
+     */
+    void rewind(Consumer<?, ?> consumer, TopicPartition partition, long otherwise) {
+        long stored = confirmed.getOrDefault(partition, otherwise);
+        consumer.seek(partition, stored);
+        processed.put(partition, stored);
+        unfinished.drop(List.of(partition));
+        compare(consumer, List.of(partition));
     }
 
     private void confirm(List<Step> steps) {
@@ -159,6 +223,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
      */
     void goBack(DatabaseBehind behind) {
         lane.run(group::read);
+        unfinished.drop(behind.known().keySet());
         var lower = new HashMap<>(behind.known());
         lower.keySet().removeIf(partition -> !placement.isCurrent(partition));
         if (lower.keySet().stream().anyMatch(confirmed::containsKey)) {
@@ -217,6 +282,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
 
     @Override
     public void onPartitionsRevokedBeforeCommit(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+        unfinished.stop(partitions);
         List<Step> steps = partitions.stream()
                 .filter(processed::containsKey)
                 .map(partition -> step(partition, processed.getOrDefault(partition, 0L)))
@@ -226,6 +292,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
         } catch (RuntimeException e) {
             log.debug("Could not store the offsets of {}; the next consumer reads a few events again", partitions, e);
         }
+        unfinished.handOver(consumer, confirmed(partitions));
         onPartitionsLost(consumer, partitions);
     }
 
@@ -241,10 +308,15 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
      * <p>If the database does not answer, the next poll or idle event compares.
      */
     void compare(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+        compare(consumer, partitions, step -> true);
+    }
+
+    private void compare(Consumer<?, ?> consumer, Collection<TopicPartition> partitions, Predicate<Step> wanted) {
         try {
             List<Step> steps = partitions.stream()
                     .filter(placement::isPlaced)
                     .map(partition -> step(partition, consumer.position(partition, TIMEOUT)))
+                    .filter(wanted)
                     .toList();
             steps.forEach(step -> processed.put(step.partition(), step.next()));
             lane.run(() -> store(steps));
@@ -271,6 +343,7 @@ final class LaneProgress implements ConsumerAwareRebalanceListener {
     }
 
     private void forget(Collection<TopicPartition> partitions) {
+        unfinished.drop(partitions);
         partitions.forEach(confirmed::remove);
         partitions.forEach(processed::remove);
     }

@@ -19,6 +19,11 @@ final class PlacedContainers {
     /** With Kafka's five minutes, a producer could write to a new partition for that long before it is read. */
     private static final String METADATA_MAX_AGE_MS = "5000";
 
+    /** Runs on the consumer's thread, after its partitions have been placed. */
+    interface BeforePoll {
+        void run(Consumer<?, ?> consumer);
+    }
+
     private PlacedContainers() {}
 
     /** The application's settings, with those that such a consumer needs. */
@@ -38,6 +43,7 @@ final class PlacedContainers {
             ConsumerFactory<byte[], byte[]> consumers,
             ContainerProperties properties,
             LaneProgress progress,
+            BeforePoll beforePoll,
             SagaProperties.Consumer backOff,
             Predicate<Exception> endsWithRestart) {
         consumers.addPostProcessor(consumer -> BoundedPolls.of(consumer, consumers.getConfigurationProperties()));
@@ -50,6 +56,7 @@ final class PlacedContainers {
             @Override
             public void setupThreadState(Consumer<?, ?> consumer) {
                 progress.beforePoll(consumer);
+                beforePoll.run(consumer);
             }
 
             @Override

@@ -53,7 +53,13 @@ public final class RecordingConsumers {
 
         Gaps.Watch watch = gaps.watch(group, topics, listener::onMessage, topicReplaced);
         var progress = new LaneProgress(
-                Lane.FORWARD, watch, new LanePositions(jdbc, group), COMPARISON_INTERVAL, () -> {}, events -> {});
+                Lane.FORWARD,
+                watch,
+                new LanePositions(jdbc, group),
+                COMPARISON_INTERVAL,
+                () -> {},
+                events -> {},
+                LaneProgress.Unfinished.NONE);
         properties.setMessageListener((BatchMessageListener<byte[], byte[]>) poll -> {
             listener.onMessage(poll);
             try {
@@ -69,6 +75,11 @@ public final class RecordingConsumers {
             ShortSession.addUsualTimeout(all);
         }
         return PlacedContainers.of(
-                new DefaultKafkaConsumerFactory<>(all), properties, progress, backOff, failure -> false);
+                new DefaultKafkaConsumerFactory<>(all),
+                properties,
+                progress,
+                consumer -> {},
+                backOff,
+                failure -> false);
     }
 }
