@@ -109,7 +109,7 @@ final class ConcurrentKeysIT {
         Delivery delivery = MAIL.bean(Delivery.class);
         MAIL.publish(key + "-before", new Card(0, ""));
         awaitCards(key + "-before", 1);
-        await().atMost(PATIENCE).until(() -> storedPosition() == end());
+        await().atMost(PATIENCE).until(() -> storedPosition() == end() && delivery.state().worked().isPositive());
         long before = storedPosition();
 
         var release = new CountDownLatch(1);

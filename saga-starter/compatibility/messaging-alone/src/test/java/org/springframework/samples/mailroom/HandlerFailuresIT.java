@@ -139,7 +139,7 @@ final class HandlerFailuresIT {
         Object id = switch (kind) {
             case "parked" -> event.id();
             case "inbox" -> event.eventId();
-            default -> event.headers().get("ce_id");
+            default -> parked.find(event.id()).orElseThrow().headers().get("ce_id");
         };
 
         assertThat(MAIL.actuator("POST", "parkedevents/" + id).body()).contains("DONE");
