@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 
 /**
  * A statement that writes any number of rows, with one array parameter per column. Each column's name, SQL type and value are
@@ -23,17 +24,25 @@ import org.jspecify.annotations.Nullable;
  *         .uuid("visit_id", Visit::id)
  *         .text("sku", Visit::sku);
  * </pre>
+ *
+ * <p>{@code {rows}} stands for {@code unnest({arrays})}, and needs an alias. A single row is then sent as {@code VALUES}, which spares the
+ * server a tuple store for each column.
  */
 public final class BatchStatement<R> {
 
-    private record Column<R>(String name, String type, Function<Collection<R>, Object> array) {}
+    private record Column<R>(
+            String name,
+            String type,
+            Function<Collection<R>, Object> array,
+            Function<R, ? extends @Nullable Object> value) {}
 
     private final String template;
     private final List<Column<R>> columns;
     private final String sql;
+    private final String singleSql;
     private final int firstArray;
 
-    /** @param template has {@code {arrays}} once, and {@code {columns}} wherever the names belong. Each {@code ?} is a parameter */
+    /** @param template has {@code {arrays}} or {@code {rows}} once, and {@code {columns}} wherever the names belong. Each {@code ?} is a parameter */
     public BatchStatement(String template) {
         this(template, List.of());
     }
@@ -41,9 +50,11 @@ public final class BatchStatement<R> {
     private BatchStatement(String template, List<Column<R>> columns) {
         this.template = template;
         this.columns = columns;
-        this.sql = template.replace("{columns}", join(columns, Column::name))
-                .replace("{arrays}", join(columns, column -> "?::" + column.type() + "[]"));
-        String before = template.substring(0, template.indexOf("{arrays}"));
+        String named = template.replace("{columns}", join(columns, Column::name));
+        String unnested = named.replace("{rows}", "unnest({arrays})");
+        this.sql = unnested.replace("{arrays}", join(columns, column -> "?::" + column.type() + "[]"));
+        this.singleSql = named.replace("{rows}", "(values (" + join(columns, column -> "?::" + column.type()) + "))");
+        String before = unnested.substring(0, unnested.indexOf("{arrays}"));
         this.firstArray = before.length() - before.replace("?", "").length();
     }
 
@@ -109,8 +120,33 @@ public final class BatchStatement<R> {
     /** As {@link RoundTrip#update}; adds nothing if there are no rows. */
     public void update(Collection<R> rows, RoundTrip trip, Object... others) {
         if (!rows.isEmpty()) {
-            trip.update(sql, parameters(rows, others));
+            trip.update(sqlFor(rows), parametersFor(rows, others));
         }
+    }
+
+    /** As {@link RoundTrip#list}. */
+    public <T> Pending<List<T>> list(Collection<R> rows, RowMapper<T> mapper, RoundTrip trip, Object... others) {
+        return trip.list(mapper, sqlFor(rows), parametersFor(rows, others));
+    }
+
+    private boolean isSingle(Collection<R> rows) {
+        return rows.size() == 1 && template.contains("{rows}");
+    }
+
+    private String sqlFor(Collection<R> rows) {
+        return isSingle(rows) ? singleSql : sql;
+    }
+
+    private @Nullable Object[] parametersFor(Collection<R> rows, Object... others) {
+        if (!isSingle(rows)) {
+            return parameters(rows, others);
+        }
+        R row = rows.iterator().next();
+        var all = new ArrayList<@Nullable Object>(Arrays.asList(others));
+        for (int column = 0; column < columns.size(); column++) {
+            all.add(firstArray + column, columns.get(column).value().apply(row));
+        }
+        return all.toArray();
     }
 
     /** As {@link RoundTrip#updateAll}, which expects one change per row; adds nothing if there are no rows. */
@@ -123,7 +159,7 @@ public final class BatchStatement<R> {
     private <C> BatchStatement<R> with(
             String name, String type, IntFunction<C[]> array, Function<R, @Nullable C> value) {
         var longer = new ArrayList<>(columns);
-        longer.add(new Column<>(name, type, rows -> Rows.column(rows, array, value)));
+        longer.add(new Column<>(name, type, rows -> Rows.column(rows, array, value), value));
         return new BatchStatement<>(template, longer);
     }
 

@@ -1,7 +1,6 @@
 package dev.paysaga.saga.inbox;
 
-import static dev.paysaga.saga.jdbc.Rows.column;
-
+import dev.paysaga.saga.jdbc.BatchStatement;
 import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;
 import java.util.Collection;
@@ -18,13 +17,14 @@ record InboxTable(JdbcOperations jdbc, String consumer) {
      * Returns only the ids that were new. {@code require_recovered} raises an error until the service has checked that a restarted or
      * restored database lacks none of its published events.
      */
-    private static final String INSERT = """
+    private static final BatchStatement<InboxRecord> INSERT =
+            new BatchStatement<InboxRecord>("""
             insert into inbox (consumer, event_id, topic)
-            select ?, e.id, e.topic from unnest(?::uuid[], ?::text[]) e(id, topic)
+            select ?, e.id, e.topic from {rows} e({columns})
             where (select require_recovered(true))
             on conflict do nothing
             returning event_id
-            """;
+            """).uuid("id", InboxRecord::id).text("topic", InboxRecord::topic);
 
     private static final String DELETE = "delete from inbox where consumer = ? and event_id = any(?::uuid[])";
 
@@ -37,12 +37,8 @@ record InboxTable(JdbcOperations jdbc, String consumer) {
     Pending<List<InboxRecord>> insertNew(Collection<InboxRecord> events, RoundTrip trip) {
         List<InboxRecord> sorted =
                 events.stream().sorted(Comparator.comparing(InboxRecord::id)).toList();
-        Pending<List<UUID>> inserted = trip.list(
-                (row, number) -> row.getObject(1, UUID.class),
-                INSERT,
-                consumer,
-                column(sorted, UUID[]::new, InboxRecord::id),
-                column(sorted, String[]::new, InboxRecord::topic));
+        Pending<List<UUID>> inserted =
+                INSERT.list(sorted, (row, number) -> row.getObject(1, UUID.class), trip, consumer);
         return () -> {
             var newIds = new HashSet<>(inserted.get());
             return events.stream().filter(event -> newIds.contains(event.id())).toList();

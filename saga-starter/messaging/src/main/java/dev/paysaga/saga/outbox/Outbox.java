@@ -26,7 +26,7 @@ public final class Outbox {
     private static final BatchStatement<Row> INSERT = new BatchStatement<Row>("""
             insert into outbox ({columns})
             select id, aggregate_type, aggregate_id, event_type, topic, payload, headers::jsonb
-            from unnest({arrays}) as row ({columns})
+            from {rows} as row ({columns})
             where (select require_recovered(false))
             """)
             .uuid("id", Row::id)

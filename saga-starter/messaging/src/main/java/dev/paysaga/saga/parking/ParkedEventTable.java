@@ -33,14 +33,15 @@ final class ParkedEventTable {
      * Locks the first waiting row of each queue, which stops its redrive. It is found by offset, not by status: if a redrive closes it
      * meanwhile, the query continues with the next row. The queues are sorted, so that a concurrent skip cannot deadlock.
      */
-    private static final String LOCK_WAITING = """
+    private static final BatchStatement<Queue> LOCK_WAITING =
+            new BatchStatement<Queue>("""
             select q.topic, q.key
-            from (select * from unnest(?::text[], ?::text[]) u(topic, key) order by topic, key) q,
+            from (select * from {rows} u({columns}) order by topic, key) q,
                  lateral (select from parked_events p
                           where p.consumer = ? and p.topic = q.topic and p.key = q.key and p.closed_at is null
                           order by p."offset" limit 1
                           for share) as head
-            """;
+            """).text("topic", Queue::topic).text("key", Queue::key);
 
     /** Without payload and headers. Type and reason of rows from earlier releases can have any length. */
     private static final String SUMMARY = """
@@ -110,12 +111,8 @@ final class ParkedEventTable {
     }
 
     Pending<List<Queue>> lockWaiting(Collection<Queue> queues, RoundTrip trip) {
-        return trip.list(
-                (row, number) -> new Queue(row.getString(1), row.getString(2)),
-                LOCK_WAITING,
-                column(queues, String[]::new, Queue::topic),
-                column(queues, String[]::new, Queue::key),
-                consumer);
+        return LOCK_WAITING.list(
+                queues, (row, number) -> new Queue(row.getString(1), row.getString(2)), trip, consumer);
     }
 
     /** Inserts these events, except those that wait already, and returns the ids of the inserted ones. */

@@ -109,7 +109,9 @@ final class ConcurrentKeysIT {
         Delivery delivery = MAIL.bean(Delivery.class);
         MAIL.publish(key + "-before", new Card(0, ""));
         awaitCards(key + "-before", 1);
-        await().atMost(PATIENCE).until(() -> storedPosition() == end() && delivery.state().worked().isPositive());
+        await().atMost(PATIENCE)
+                .until(() ->
+                        storedPosition() == end() && delivery.state().worked().isPositive());
         long before = storedPosition();
 
         var release = new CountDownLatch(1);
@@ -171,13 +173,15 @@ final class ConcurrentKeysIT {
         MAIL.publish(key + "-lost", new Card(0, ""));
         awaitCards(key + "-lost", 1);
 
-        // The fence is opened for the new run, as after a check that found no published event missing.
+        // A restored table has another object id. The fence stays open, as after a check that found no published event
+        // missing.
         MAIL.jdbc.execute("""
                 do $$ begin
                     with lost as (delete from sorted where key like '%-lost' returning event_id)
                     delete from inbox where event_id in (select event_id from lost);
-                    create or replace function database_run() returns text language sql stable as $f$ select 'standby' $f$;
-                    update recovery_fence set open_for = 'standby', compared_for = 'standby';
+                    alter table lane_positions rename to replaced;
+                    create table lane_positions (like replaced including all);
+                    insert into lane_positions select * from replaced;
                 end $$""");
         assertThat(cards(key + "-lost")).isEmpty();
         sorter.unreachable.clear();

@@ -59,15 +59,21 @@ final class KilledReplicasIT {
         @EventHandler(topic = "${mail.topic}")
         void on(Numbered event, ReceivedEvent received) throws ConnectException {
             String key = received.key();
-            jdbc.update("insert into journal (key, number, process) values (?, ?, ?)", key, event.number(), ProcessHandle.current().pid());
+            jdbc.update(
+                    "insert into journal (key, number, process) values (?, ?, ?)",
+                    key,
+                    event.number(),
+                    ProcessHandle.current().pid());
             if (key.equals("slow")) {
                 jdbc.execute("select pg_sleep(0.1)");
             } else if (key.equals("flaky") && event.number() % 20 == 0 && failed.add(received.id())) {
                 throw new IllegalStateException("a glitch");
-            } else if (key.equals("unreachable") && jdbc.queryForObject("select exists (select from outage)", Boolean.class)) {
+            } else if (key.equals("unreachable")
+                    && jdbc.queryForObject("select exists (select from outage)", Boolean.class)) {
                 throw new ConnectException("refused");
             }
-            jdbc.update("update total set events = ?", jdbc.queryForObject("select events from total", Integer.class) + 1);
+            jdbc.update(
+                    "update total set events = ?", jdbc.queryForObject("select events from total", Integer.class) + 1);
         }
     }
 
@@ -95,15 +101,17 @@ final class KilledReplicasIT {
         kill(third);
 
         publishRound();
-        await().atMost(PATIENCE).until(() -> deleteAllRecords() >= rounds * KEYS.size());
+        await().atMost(PATIENCE).until(() -> deleteAllRecords() >= (long) rounds * KEYS.size());
         mail.jdbc.update("delete from outage");
         startReplica();
 
-        await().atMost(PATIENCE).until(() -> count("select count(*) from journal") >= rounds * KEYS.size());
+        await().atMost(PATIENCE).until(() -> count("select count(*) from journal") >= (long) rounds * KEYS.size());
         for (String key : KEYS) {
-            assertThat(mail.jdbc.queryForList("select number from journal where key = ? order by position", Integer.class, key))
+            assertThat(mail.jdbc.queryForList(
+                            "select number from journal where key = ? order by position", Integer.class, key))
                     .as(key)
-                    .containsExactlyElementsOf(IntStream.range(0, rounds).boxed().toList());
+                    .containsExactlyElementsOf(
+                            IntStream.range(0, rounds).boxed().toList());
         }
         assertThat(count("select events from total")).isEqualTo(rounds * KEYS.size());
         assertThat(count("select count(*) from parked_events")).isZero();
@@ -125,7 +133,8 @@ final class KilledReplicasIT {
         properties.forEach((name, value) -> command.add("--" + name + "=" + value));
         Process replica = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(Path.of("target", "killed-replica-" + replicas.size() + ".log").toFile())
+                .redirectOutput(Path.of("target", "killed-replica-" + replicas.size() + ".log")
+                        .toFile())
                 .start();
         replicas.add(replica);
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
@@ -148,8 +157,11 @@ final class KilledReplicasIT {
     /** Returns how many records the topic has had. */
     private long deleteAllRecords() throws Exception {
         var all = new HashMap<TopicPartition, RecordsToDelete>();
-        IntStream.range(0, PARTITIONS).forEach(partition -> all.put(new TopicPartition(mail.name, partition), RecordsToDelete.beforeOffset(-1)));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers()))) {
+        IntStream.range(0, PARTITIONS)
+                .forEach(partition ->
+                        all.put(new TopicPartition(mail.name, partition), RecordsToDelete.beforeOffset(-1)));
+        try (Admin admin =
+                Admin.create(Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers()))) {
             long records = 0;
             for (var deleted : admin.deleteRecords(all).lowWatermarks().values()) {
                 records += deleted.get().lowWatermark();
