@@ -16,6 +16,10 @@
     <dependencies>
         <dependency>
             <groupId>dev.paysaga</groupId>
+            <artifactId>saga-starter</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.paysaga</groupId>
             <artifactId>saga-testkit</artifactId>
         </dependency>
         <dependency>

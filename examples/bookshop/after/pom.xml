@@ -68,12 +68,6 @@
             <groupId>dev.paysaga</groupId>
             <artifactId>saga-testkit</artifactId>
             <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>dev.paysaga</groupId>
-                    <artifactId>saga-starter</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -29,10 +29,6 @@
             <scope>test</scope>
             <exclusions>
                 <exclusion>
-                    <groupId>dev.paysaga</groupId>
-                    <artifactId>saga-starter</artifactId>
-                </exclusion>
-                <exclusion>
                     <groupId>org.apache.kafka</groupId>
                     <artifactId>*</artifactId>
                 </exclusion>

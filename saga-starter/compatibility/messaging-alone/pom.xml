@@ -37,10 +37,6 @@
             <scope>test</scope>
             <exclusions>
                 <exclusion>
-                    <groupId>dev.paysaga</groupId>
-                    <artifactId>saga-starter</artifactId>
-                </exclusion>
-                <exclusion>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-starter-webmvc-test</artifactId>
                 </exclusion>

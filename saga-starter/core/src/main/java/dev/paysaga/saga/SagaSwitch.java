@@ -40,8 +40,7 @@ public enum SagaSwitch {
         if (IntegrationProperties.hasWholeStarter()) {
             Assert.state(
                     !Boolean.FALSE.equals(enabled),
-                    "saga.enabled=false turns off saga-messaging and saga-idempotency, but not saga-starter."
-                            + " If saga-testkit brings that, exclude it there");
+                    "saga.enabled=false turns off saga-messaging and saga-idempotency, but not saga-starter");
             return ON;
         }
         if (enabled != null) {

@@ -35,7 +35,7 @@ public final class TestServers {
         properties.put("spring.kafka.bootstrap-servers", broker.bootstrapServers());
         properties.put("saga.schema-registry-url", "mock://" + UUID.randomUUID());
         properties.put("saga.partitions", 3);
-        // Absent if the application excludes saga-starter and uses no bearer tokens.
+        // Absent if the application has only the small artifacts and uses no bearer tokens.
         if (ClassUtils.isPresent("com.nimbusds.jwt.SignedJWT", TestServers.class.getClassLoader())) {
             properties.put(
                     "spring.security.oauth2.resourceserver.jwt.public-key-location", TestTokens.publicKeyLocation());
