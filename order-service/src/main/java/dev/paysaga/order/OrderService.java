@@ -125,8 +125,8 @@ public final class OrderService {
      * @return whether there may be more overdue orders
      */
     public boolean settleOverdue(Delivery.State delivery) {
-        Set<OrderStatus> states = deadlines.overdue(delivery.worked());
-        boolean cards = deadlines.countForCards(delivery.worked());
+        Set<OrderStatus> states = deadlines.overdue(delivery::hasWorkedFor);
+        boolean cards = deadlines.countForCards(delivery::hasWorkedFor);
         if (states.isEmpty() && !cards) {
             return false;
         }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +72,8 @@ public record Deadlines(Duration unconfirmed, Duration unanswered, Card card) {
      * Whether deadlines of card orders count. Unlike in {@link #overdue}, the whole wait does not start again: with a daily restart,
      * seven days would never pass.
      */
-    public boolean countForCards(Duration delivered) {
-        return delivered.compareTo(card.start) >= 0;
+    public boolean countForCards(Predicate<Duration> deliveredFor) {
+        return deliveredFor.test(card.start);
     }
 
     /** How long a wallet order may stay in this state; null if it need not leave it. */
@@ -85,19 +86,18 @@ public record Deadlines(Duration unconfirmed, Duration unanswered, Card card) {
     }
 
     /**
-     * The states in which a wallet order is overdue once its deadline has passed. While this service's events are not delivered, an
-     * order's request may be unsent and the answer unread, so the whole time counts again from the last interruption.
+     * The states in which a wallet order is overdue once its deadline has passed.
      *
      * <p>Only the delivery of this service's events counts. An order is overdue also if its event was parked, or if another
      * service does not answer.
      *
-     * @param delivered how long this service's events have been delivered without interruption
+     * @param deliveredFor whether this service's events have been delivered for that long without interruption
      */
-    public Set<OrderStatus> overdue(Duration delivered) {
+    public Set<OrderStatus> overdue(Predicate<Duration> deliveredFor) {
         return Arrays.stream(OrderStatus.values())
                 .filter(status -> {
                     Duration wait = of(status);
-                    return wait != null && delivered.compareTo(wait) >= 0;
+                    return wait != null && deliveredFor.test(wait);
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }

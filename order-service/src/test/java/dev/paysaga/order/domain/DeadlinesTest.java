@@ -2,9 +2,11 @@ package dev.paysaga.order.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.saga.inbox.Delivery;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +41,7 @@ class DeadlinesTest {
                 .map(OrderStatus::valueOf)
                 .forEach(expected::add);
 
-        assertThat(DEADLINES.overdue(delivered)).isEqualTo(expected);
+        assertThat(DEADLINES.overdue(workedFor(delivered))).isEqualTo(expected);
     }
 
     @Test
@@ -83,7 +85,11 @@ class DeadlinesTest {
 
     @Test
     void an_interruption_delays_card_deadlines_only_briefly() {
-        assertThat(DEADLINES.countForCards(Duration.ofSeconds(49))).isFalse();
-        assertThat(DEADLINES.countForCards(Duration.ofSeconds(50))).isTrue();
+        assertThat(DEADLINES.countForCards(workedFor(Duration.ofSeconds(49)))).isFalse();
+        assertThat(DEADLINES.countForCards(workedFor(Duration.ofSeconds(50)))).isTrue();
+    }
+
+    private static Predicate<Duration> workedFor(Duration delivered) {
+        return new Delivery.State(delivered, Duration.ZERO)::hasWorkedFor;
     }
 }

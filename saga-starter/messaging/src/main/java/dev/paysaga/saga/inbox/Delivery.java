@@ -24,6 +24,14 @@ public interface Delivery {
 
         /** For a service that consumes no events: see {@code saga.consumer.enabled}. */
         public static final State NOT_WATCHED = new State(Duration.ofNanos(Long.MAX_VALUE), Duration.ZERO);
+
+        /**
+         * Whether a deadline with this wait counts, if it had passed {@link #behind} ago. During a break a request may be unsent
+         * and its answer unread, so the whole wait counts again from the last break.
+         */
+        public boolean hasWorkedFor(Duration wait) {
+            return worked.isPositive() && worked.compareTo(wait) >= 0;
+        }
     }
 
     /** The present state, without asking Kafka. */

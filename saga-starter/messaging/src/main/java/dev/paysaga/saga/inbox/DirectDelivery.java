@@ -2,8 +2,10 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.JsonFormat;
+import dev.paysaga.saga.outbox.internal.ContextHeaders;
 import dev.paysaga.wire.EventCatalog;
 import java.time.Instant;
+import java.util.Map;
 import org.apache.avro.specific.SpecificRecord;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -17,8 +19,19 @@ public final class DirectDelivery {
         this.context = context;
     }
 
-    /** @param event a record or an Avro event */
-    public void deliver(String topic, String key, Object event) {
+    /** Searches all beans. */
+    public boolean hasHandler(String topic, String type) {
+        return HandlerMethod.findAll(context.getBeanFactory(), context.getEnvironment()).stream()
+                .anyMatch(
+                        method -> method.topic().equals(topic) && method.type().equals(type));
+    }
+
+    /**
+     * @param event a record or an Avro event
+     * @param headers as of {@code EventPublisher.setHeader}
+     * @param first runs before the handler, in its transaction
+     */
+    public void deliver(String topic, String key, Object event, Map<String, String> headers, Runnable first) {
         String type =
                 event instanceof SpecificRecord avro ? JsonEvent.typeOf(avro) : JsonFormat.typeOf(event.getClass());
         HandlerMethod method = find(topic, type);
@@ -28,15 +41,25 @@ public final class DirectDelivery {
             default -> throw new IllegalArgumentException("An event must be a record or an Avro event: " + type);
         };
         Instant now = Instant.now();
-        var received = new ReceivedEvent(EventIds.next(now.toEpochMilli()), body, topic, key, null, null, null, now);
+        var received = new ReceivedEvent(
+                EventIds.next(now.toEpochMilli()), body, topic, key, null, null, null, now, Map.copyOf(headers));
+        ContextHeaders.with(
+                headers,
+                () -> inTransaction(() -> {
+                    first.run();
+                    method.invoke(context, received);
+                }));
+    }
+
+    private void inTransaction(Runnable work) {
         PlatformTransactionManager transactions =
                 context.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
         if (transactions == null) {
-            method.invoke(context, received);
+            work.run();
             return;
         }
         new TransactionTemplate(transactions).executeWithoutResult(status -> {
-            method.invoke(context, received);
+            work.run();
             status.flush();
         });
     }

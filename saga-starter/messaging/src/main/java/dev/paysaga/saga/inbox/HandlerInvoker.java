@@ -1,6 +1,7 @@
 package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.outbox.EventPublisher;
+import dev.paysaga.saga.outbox.internal.ContextHeaders;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.util.Objects;
@@ -30,6 +31,7 @@ final class HandlerInvoker {
     private final EventPublisher publisher;
     private final JdbcOperations jdbc;
     private final SlowHandlers slow;
+    private final HandlerGuard guard;
     private final TransactionTemplate transaction;
 
     /** Rolls back the event, also where its cause would otherwise count as a refusal without changes. */
@@ -51,11 +53,13 @@ final class HandlerInvoker {
             EventPublisher publisher,
             JdbcOperations jdbc,
             PlatformTransactionManager transactions,
-            SlowHandlers slow) {
+            SlowHandlers slow,
+            HandlerGuard guard) {
         this.beans = beans;
         this.publisher = publisher;
         this.jdbc = jdbc;
         this.slow = slow;
+        this.guard = guard;
         this.transaction = new TransactionTemplate(transactions);
         transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
     }
@@ -66,6 +70,10 @@ final class HandlerInvoker {
         }
         try {
             transaction.executeWithoutResult(status -> {
+                if (!guard.admits(event)) {
+                    return;
+                }
+                ContextHeaders.inherit(event.headers());
                 Connection connection =
                         jdbc.execute((ConnectionCallback<Connection>) DataSourceUtils::getTargetConnection);
                 publisher.causedBy(

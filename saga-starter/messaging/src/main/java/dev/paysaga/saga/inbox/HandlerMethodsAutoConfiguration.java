@@ -77,11 +77,12 @@ public final class HandlerMethodsAutoConfiguration {
             PlatformTransactionManager transactions,
             HandlerProperties properties,
             StalledEvents stalled,
-            SlowHandlers slow) {
+            SlowHandlers slow,
+            HandlerGuard guard) {
         return new HandlerMethods(
                 HandlerMethod.findAll(beans, environment),
                 catalog,
-                new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow),
+                new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow, guard),
                 new HandlerRetries(properties, stalled, slow, new HandlerIsolation(database.jdbc())));
     }
 

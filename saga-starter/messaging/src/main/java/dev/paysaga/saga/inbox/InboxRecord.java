@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param identity its id in the inbox, and the one that the ids of its effects derive from
  * @param parkedId its id if it is parked
- * @param headers all headers; collected only for an event that is parked
+ * @param headers all headers; collected only when they are needed
  * @param body the event; null if it cannot be decoded
  * @param undecodable why it cannot be decoded; null if it can
  * @param cause its {@link ParkedEvent#cause()}; null if it can be decoded
@@ -65,7 +65,8 @@ record InboxRecord(
         if (body == null) {
             throw new IllegalStateException("a record that cannot be decoded has no event: " + place());
         }
-        return new ReceivedEvent(identity.cause(), body, topic, key, inTrace, source, causationId, time);
+        return new ReceivedEvent(
+                identity.cause(), body, topic, key, inTrace, source, causationId, time, new LazyHeaders(headers));
     }
 
     String place() {

@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox;
 import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param source who published it ({@code ce_source}); null if the producer sent none
  * @param causationId the event or request that it answers; null if the producer sent none
  * @param time when the event happened, by the producer's clock ({@code ce_time}); null if the producer sent none
+ * @param headers all Kafka headers. A value that is not text is given as {@code base64:…}
  */
 public record ReceivedEvent(
         UUID id,
@@ -28,7 +30,21 @@ public record ReceivedEvent(
         @Nullable String traceparent,
         @Nullable String source,
         @Nullable UUID causationId,
-        @Nullable Instant time) {
+        @Nullable Instant time,
+        Map<String, String> headers) {
+
+    /** An event without headers. */
+    public ReceivedEvent(
+            UUID id,
+            SpecificRecord body,
+            String topic,
+            String key,
+            @Nullable String traceparent,
+            @Nullable String source,
+            @Nullable UUID causationId,
+            @Nullable Instant time) {
+        this(id, body, topic, key, traceparent, source, causationId, time, Map.of());
+    }
 
     /** An event without source, cause and time. */
     public ReceivedEvent(UUID id, SpecificRecord body, String topic, String key, @Nullable String traceparent) {

@@ -2,6 +2,8 @@ package dev.paysaga.saga.outbox;
 
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.OutboxRows.Encoded;
+import dev.paysaga.saga.outbox.OutboxRows.Row;
+import dev.paysaga.saga.outbox.internal.ContextHeaders;
 import dev.paysaga.wire.EventCatalog;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.avro.specific.SpecificRecord;
@@ -34,6 +37,7 @@ public final class EventPublisher {
     private final Function<SpecificRecord, Encoded> avro;
     private final BiConsumer<Origin, Encoded> destination;
     private final Predicate<String> declared;
+    private final BiFunction<Origin, Encoded, Row> later;
 
     /** Null in a context without a transaction manager, such as that of a web test. */
     private final @Nullable TransactionTemplate transaction;
@@ -46,17 +50,19 @@ public final class EventPublisher {
     record Origin(UUID cause, @Nullable String traceparent, AtomicInteger published) {}
 
     EventPublisher(Outbox outbox, List<String> topics, PlatformTransactionManager transactions) {
-        this(outbox::encode, outbox::append, topics::contains, transactions);
+        this(outbox::encode, outbox::append, topics::contains, outbox::prepare, transactions);
     }
 
     private EventPublisher(
             Function<SpecificRecord, Encoded> avro,
             BiConsumer<Origin, Encoded> destination,
             Predicate<String> declared,
+            BiFunction<Origin, Encoded, Row> later,
             @Nullable PlatformTransactionManager transactions) {
         this.avro = avro;
         this.destination = destination;
         this.declared = declared;
+        this.later = later;
         this.transaction = transactions == null
                 ? null
                 : new TransactionTemplate(
@@ -75,9 +81,10 @@ public final class EventPublisher {
                         event.getSchema().getName(),
                         new byte[0],
                         event),
-                (origin, event) ->
-                        sink.accept(event.route().topic(), event.route().aggregateId(), event.source()),
+                (origin, event) -> sink.accept(
+                        event.route().topic(), event.route().aggregateId(), event.source(), ContextHeaders.current()),
                 topic -> !topics.isBound() || topics.get().contains(topic),
+                (origin, event) -> new Row(origin.cause(), origin.cause(), null, event),
                 context.getBeanProvider(PlatformTransactionManager.class).getIfUnique());
     }
 
@@ -90,24 +97,56 @@ public final class EventPublisher {
      * @throws IllegalArgumentException if the topic is not declared, the key is invalid, or the event is too large for Kafka
      */
     public void publish(String topic, Object key, Record event) {
+        append(encode(topic, key, event));
+    }
+
+    /** Publishes an Avro event with the topic and key that the {@code EventCatalog} gives it. */
+    public void publish(SpecificRecord event) {
+        requireTransaction();
+        append(avro.apply(event));
+    }
+
+    /**
+     * Sets a header, such as a tenant, for the events and deadlines that follow in this transaction. Their handlers read it from
+     * {@code ReceivedEvent.headers()}, and pass it on to their own events and deadlines.
+     *
+     * @param value null removes the header
+     * @throws IllegalStateException outside a transaction
+     * @throws IllegalArgumentException if the name is invalid or reserved, or the headers exceed 32 or 4,096 bytes
+     */
+    public void setHeader(String name, @Nullable String value) {
+        requireTransaction();
+        ContextHeaders.set(name, value);
+    }
+
+    /** For deadlines: checks and encodes an event like {@code publish}, but does not publish it. */
+    public PreparedEvent prepare(String topic, Object key, Record event) {
+        Encoded encoded = encode(topic, key, event).with(ContextHeaders.toSend());
+        Row row = later.apply(origin(), encoded);
+        return new PreparedEvent(
+                row.id(), encoded.type(), encoded.payload(), row.headers(), event, ContextHeaders.current());
+    }
+
+    /** For deadlines: checks the topic, the key and the transaction like {@code publish}, and returns the key as text. */
+    public String check(String topic, Object key) {
         // A topic that does not exist would block all later events.
         Assert.isTrue(declared.test(topic), () -> "Add the topic " + topic + " to saga.produces");
         Assert.isTrue(
                 key instanceof Number || key instanceof UUID || key instanceof String text && !text.isEmpty(),
                 () -> "The key of an event must be a non-empty string, a number or a UUID, and is: " + key);
-        Encoded encoded = JsonFormat.encode(topic, key.toString(), event);
+        requireTransaction();
+        return key.toString();
+    }
+
+    private Encoded encode(String topic, Object key, Record event) {
+        Encoded encoded = JsonFormat.encode(topic, check(topic, key), event);
         String name = event.getClass().getName();
         String first = classes.computeIfAbsent(List.of(topic, encoded.type()), any -> name);
         Assert.isTrue(
                 first.equals(name),
                 () -> first + " and " + name + " both have the type " + encoded.type() + " in " + topic
                         + ", so one handler would get both. Give one of them an @EventType");
-        append(encoded);
-    }
-
-    /** Publishes an Avro event with the topic and key that the {@code EventCatalog} gives it. */
-    public void publish(SpecificRecord event) {
-        append(avro.apply(event));
+        return encoded;
     }
 
     /**
@@ -151,20 +190,29 @@ public final class EventPublisher {
         });
     }
 
-    private void append(Encoded event) {
+    private Origin origin() {
         Origin current = handled.get();
-        Origin origin = current != null
+        return current != null
                 ? current
                 : new Origin(EventIds.next(System.currentTimeMillis()), null, new AtomicInteger());
+    }
+
+    private void requireTransaction() {
+        // In an AFTER_COMMIT listener the transaction still counts as active, but its synchronization has ended.
+        Assert.state(
+                transaction == null
+                        || TransactionSynchronizationManager.isActualTransactionActive()
+                                && TransactionSynchronizationManager.isSynchronizationActive(),
+                "Publish events inside the transaction of their change, for example in a @Transactional method");
+    }
+
+    private void append(Encoded plain) {
+        Origin origin = origin();
+        Encoded event = plain.with(ContextHeaders.toSend());
         if (transaction == null) {
             destination.accept(origin, event);
             return;
         }
-        // In an AFTER_COMMIT listener the transaction still counts as active, but its synchronization has ended.
-        Assert.state(
-                TransactionSynchronizationManager.isActualTransactionActive()
-                        && TransactionSynchronizationManager.isSynchronizationActive(),
-                "Publish events inside the transaction of their change, for example in a @Transactional method");
         transaction.executeWithoutResult(status -> {
             status.flush();
             destination.accept(origin, event);

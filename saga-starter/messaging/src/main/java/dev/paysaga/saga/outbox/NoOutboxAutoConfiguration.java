@@ -19,7 +19,7 @@ public final class NoOutboxAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     EventPublisher sagaEventPublisher(ApplicationContext context, ObjectProvider<EventSink> sink) {
-        return EventPublisher.withoutOutbox(context, sink.getIfAvailable(() -> (topic, key, event) -> {}));
+        return EventPublisher.withoutOutbox(context, sink.getIfAvailable(() -> (topic, key, event, headers) -> {}));
     }
 
     /** Spring Boot does not start if a health group names a missing indicator. */

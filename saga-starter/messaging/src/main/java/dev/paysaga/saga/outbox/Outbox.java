@@ -93,6 +93,13 @@ public final class Outbox {
         new RoundTrip(jdbc).write(trip -> INSERT.update(rows.completed(List.of(row), trip), trip));
     }
 
+    /** The row of an event that is published later. */
+    Row prepare(EventPublisher.Origin origin, OutboxRows.Encoded event) {
+        Row row = rows.row(origin.cause(), origin.published().getAndIncrement(), origin.traceparent(), event);
+        rows.requireFits(row);
+        return row;
+    }
+
     /** The trace context of this thread, for an {@link Announcement} that another thread appends; null if there is none. */
     public @Nullable String currentTraceparent() {
         return rows.currentTrace().traceparent();

@@ -37,7 +37,22 @@ record OutboxRows(
     private static final int ADDED_BYTES = 1024;
 
     /** @param source the record or Avro event */
-    record Encoded(EventRoute route, String type, byte[] payload, Object source) {}
+    record Encoded(EventRoute route, String type, byte[] payload, Object source) {
+
+        /** With further headers. Those of its route take precedence. */
+        Encoded with(Map<String, String> headers) {
+            if (headers.isEmpty()) {
+                return this;
+            }
+            var all = new HashMap<>(headers);
+            all.putAll(route.headers());
+            return new Encoded(
+                    new EventRoute(route.topic(), route.aggregateType(), route.aggregateId(), all),
+                    type,
+                    payload,
+                    source);
+        }
+    }
 
     record Row(UUID id, UUID cause, @Nullable String traceparent, Encoded event) {
 
@@ -96,7 +111,7 @@ record OutboxRows(
         return completed;
     }
 
-    private void requireFits(Row row) {
+    void requireFits(Row row) {
         long size = row.event.payload.length
                 + 2L * row.key().getBytes(UTF_8).length
                 + row.headers().getBytes(UTF_8).length;

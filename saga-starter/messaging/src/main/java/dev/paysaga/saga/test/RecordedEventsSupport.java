@@ -1,6 +1,7 @@
 package dev.paysaga.saga.test;
 
 import dev.paysaga.saga.SagaDatabase;
+import dev.paysaga.saga.deadline.Deadlines;
 import dev.paysaga.saga.inbox.DirectDelivery;
 import dev.paysaga.saga.outbox.EventPublisher;
 import java.util.List;
@@ -43,10 +44,19 @@ final class RecordedEventsSupport implements ContextCustomizerFactory, TestExecu
                         || has(beans, RecordedEvents.class)) {
                     return;
                 }
+                var deadlines = new RecordedDeadlines();
+                registry.registerBeanDefinition(
+                        "sagaRecordedDeadlines", new RootBeanDefinition(RecordedDeadlines.class, () -> deadlines));
+                if (!has(beans, Deadlines.class)) {
+                    registry.registerBeanDefinition(
+                            "sagaDeadlines",
+                            new RootBeanDefinition(Deadlines.class, () -> Deadlines.withoutOutbox(context, deadlines)));
+                }
                 registry.registerBeanDefinition(
                         "sagaRecordedEvents",
                         new RootBeanDefinition(
-                                RecordedEvents.class, () -> new RecordedEvents(new DirectDelivery(context))));
+                                RecordedEvents.class,
+                                () -> new RecordedEvents(new DirectDelivery(context), deadlines)));
                 if (!has(beans, EventPublisher.class)) {
                     registry.registerBeanDefinition(
                             "sagaEventPublisher",
