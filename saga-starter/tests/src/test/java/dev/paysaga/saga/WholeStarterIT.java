@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.saga.datasource.LaneDataSourceAutoConfiguration;
+import dev.paysaga.saga.deadline.DeadlineAutoConfiguration;
 import dev.paysaga.saga.inbox.EventHandler;
 import dev.paysaga.saga.inbox.HandlerMethodsAutoConfiguration;
 import dev.paysaga.saga.inbox.InboxAutoConfiguration;
@@ -154,6 +155,7 @@ final class WholeStarterIT {
                 .withConfiguration(AutoConfigurations.of(
                         KafkaAutoConfiguration.class,
                         HandlerMethodsAutoConfiguration.class,
+                        DeadlineAutoConfiguration.class,
                         OutboxAutoConfiguration.class,
                         InboxAutoConfiguration.class))
                 .withPropertyValues(
