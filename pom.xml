@@ -10,7 +10,7 @@
     <description>A choreographed payment saga: outbox, relay, idempotent reactions, an exact ledger, and proof.</description>
 
     <!-- Maven starts modules in this order once their dependencies are built, so those with the longest tests come first.
-         The profiles add saga-starter/compatibility. -->
+         The profiles add saga-starter/compatibility and examples/trips. -->
     <modules>
         <module>shared-events/registry-client</module>
         <module>shared-events/wire</module>
@@ -817,6 +817,13 @@
             </properties>
         </profile>
         <profile>
+            <!-- -Ptrips: also builds that example. -->
+            <id>trips</id>
+            <modules>
+                <module>examples/trips</module>
+            </modules>
+        </profile>
+        <profile>
             <!-- -Dtest=NAME: a named test runs whatever its suite, but without its exhaustive cases. -->
             <id>named-unit-tests</id>
             <activation>
@@ -842,6 +849,7 @@
             </activation>
             <modules>
                 <module>saga-starter/compatibility</module>
+                <module>examples/trips</module>
             </modules>
             <properties>
                 <integration.tags/>
@@ -898,6 +906,7 @@
             </activation>
             <modules>
                 <module>saga-starter/compatibility</module>
+                <module>examples/trips</module>
             </modules>
             <properties>
                 <suite.starter>starter | none()</suite.starter>
@@ -957,6 +966,7 @@
             <id>checks</id>
             <modules>
                 <module>saga-starter/compatibility</module>
+                <module>examples/trips</module>
             </modules>
             <properties>
                 <skipTests>true</skipTests>
@@ -996,6 +1006,7 @@
             <id>full</id>
             <modules>
                 <module>saga-starter/compatibility</module>
+                <module>examples/trips</module>
             </modules>
             <properties>
                 <unit.tags>!(server | server-upgrade | kubernetes | exhaustive)</unit.tags>
@@ -1013,6 +1024,7 @@
             <id>nightly</id>
             <modules>
                 <module>saga-starter/compatibility</module>
+                <module>examples/trips</module>
             </modules>
             <properties>
                 <unit.tags/>
