@@ -1,12 +1,14 @@
 package dev.paysaga.saga.deadline;
 
+import dev.paysaga.saga.AfterCommit;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.HandlerGuard;
 import dev.paysaga.saga.inbox.ReceivedEvent;
 import dev.paysaga.saga.outbox.PreparedEvent;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.JdbcOperations;
 
@@ -27,8 +29,11 @@ final class DeadlineTable implements DeadlineStore, HandlerGuard {
 
     private final JdbcOperations jdbc;
     private final Duration maxGrace;
+    private final Runnable scheduled;
 
-    DeadlineTable(JdbcOperations jdbc, Duration maxGrace) {
+    /** @param scheduled runs after the commit of a new deadline */
+    DeadlineTable(JdbcOperations jdbc, Duration maxGrace, Runnable scheduled) {
+        this.scheduled = scheduled;
         this.jdbc = jdbc;
         this.maxGrace = maxGrace;
     }
@@ -39,7 +44,6 @@ final class DeadlineTable implements DeadlineStore, HandlerGuard {
         // counts.
         UUID id = EventIds.derive(event.id(), deadline.topic() + "/" + deadline.key(), deadline.name(), 0);
         long millis = deadline.after().toMillis();
-        Duration grace = Collections.min(List.of(deadline.after(), maxGrace));
         jdbc.update(
                 PUT,
                 deadline.topic(),
@@ -47,11 +51,20 @@ final class DeadlineTable implements DeadlineStore, HandlerGuard {
                 deadline.name(),
                 id,
                 millis,
-                Math.ceilDiv(grace.toMillis(), 1_000),
+                graceSeconds(millis),
                 millis,
                 event.type(),
                 event.payload(),
                 event.headersJson());
+        AfterCommit.run(scheduled);
+    }
+
+    /** Rounded up to two digits, because the job reads one row for each distinct value. */
+    private long graceSeconds(long millis) {
+        long rounded = BigDecimal.valueOf(Math.ceilDiv(millis, 1_000))
+                .round(new MathContext(2, RoundingMode.UP))
+                .longValue();
+        return Math.min(rounded, Math.ceilDiv(maxGrace.toMillis(), 1_000));
     }
 
     @Override

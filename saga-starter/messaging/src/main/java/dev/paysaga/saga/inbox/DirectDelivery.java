@@ -3,9 +3,12 @@ package dev.paysaga.saga.inbox;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.JsonFormat;
 import dev.paysaga.saga.outbox.internal.ContextHeaders;
+import dev.paysaga.saga.parking.MissingHandler;
 import dev.paysaga.wire.EventCatalog;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.avro.specific.SpecificRecord;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -19,11 +22,11 @@ public final class DirectDelivery {
         this.context = context;
     }
 
-    /** Searches all beans. */
-    public boolean hasHandler(String topic, String type) {
+    /** As topic/type. Searches all beans. */
+    public Set<String> handlers() {
         return HandlerMethod.findAll(context.getBeanFactory(), context.getEnvironment()).stream()
-                .anyMatch(
-                        method -> method.topic().equals(topic) && method.type().equals(type));
+                .map(method -> MissingHandler.name(method.topic(), method.type()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.paysaga.saga.deadline;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.inbox.Delivery;
@@ -50,7 +52,7 @@ final class PendingDeadlinesIT {
 
     @BeforeEach
     void clear() {
-        jdbc.execute("truncate saga_deadlines, outbox");
+        jdbc.execute("truncate saga_deadlines, outbox, parked_events");
     }
 
     @ParameterizedTest
@@ -61,6 +63,8 @@ final class PendingDeadlinesIT {
             PT45S  | PT1H        | PT44S           | PT0S   | false
             PT45S  | PT1M        | PT1H            | PT9M   | false
             PT45S  | PT9M        | PT1H            | PT1M   | true
+            PT121S | PT1H        | PT120S          | PT0S   | false
+            PT121S | PT1H        | PT130S          | PT0S   | true
             PT0S   | PT1H        | PT0S            | PT0S   | false
             P30D   | PT1H        | PT9M            | PT0S   | false
             P30D   | PT1H        | PT10M           | PT0S   | true
@@ -68,10 +72,10 @@ final class PendingDeadlinesIT {
     void a_deadline_fires_when_earlier_events_are_handled_and_delivery_has_worked_for_its_grace(
             Duration wait, Duration overdue, Duration worked, Duration behind, boolean fires) {
         var event = new PreparedEvent(EventIds.next(1), "Late", new byte[] {'1'}, "{}", new Late(), Map.of());
-        new DeadlineTable(jdbc, Duration.ofMinutes(10)).put(new Deadline("t", "k", "n", wait), event);
+        new DeadlineTable(jdbc, Duration.ofMinutes(10), () -> {}).put(new Deadline("t", "k", "n", wait), event);
         jdbc.update("update saga_deadlines set due_at = now() - ? * interval '1 s'", overdue.toSeconds());
 
-        pending.fireOverdue(() -> () -> new Delivery.State(worked, behind));
+        job(() -> new Delivery.State(worked, behind)).run();
 
         assertThat(firedNames()).hasSize(fires ? 1 : 0);
     }
@@ -84,7 +88,7 @@ final class PendingDeadlinesIT {
                 .mapToObj(replica -> CompletableFuture.runAsync(
                         () -> {
                             while (!pending.list().isEmpty()) {
-                                pending.fireOverdue(() -> HEALTHY);
+                                job(HEALTHY).run();
                             }
                         },
                         Thread::startVirtualThread))
@@ -102,15 +106,76 @@ final class PendingDeadlinesIT {
         insert(count, dueIn);
         jdbc.execute("analyze saga_deadlines");
 
-        Long buffers = transaction.execute(status -> {
-            long before = buffers();
-            pending.fireOverdue(() -> () -> new Delivery.State(worked, Duration.ZERO));
-            return buffers() - before;
-        });
+        long buffers = buffersOf(job(() -> new Delivery.State(worked, Duration.ZERO)));
 
-        System.out.println(count + " deadlines, due in " + dueIn + ": " + buffers + " buffers");
         assertThat(buffers).isBetween(1L, 60L);
         assertThat(firedNames()).isEmpty();
+    }
+
+    @Test
+    void firing_a_deadline_does_not_read_those_that_wait() {
+        insert(Integer.getInteger("paysaga.deadlines", 20_000), "1 day");
+        jdbc.update(
+                "update saga_deadlines set due_at = now() - interval '1 s' where topic = 't' and key = 'k' and name = '7'");
+        jdbc.execute("analyze saga_deadlines");
+
+        long buffers = buffersOf(job(HEALTHY));
+
+        assertThat(buffers).isBetween(1L, 120L);
+        assertThat(firedNames()).containsExactly(7);
+    }
+
+    /** A held event, and one behind a parked event, is queued. */
+    @ParameterizedTest
+    @CsvSource({"k, PARKED, false", "k, QUEUED, false", "k, REDRIVEN, true", "k, SKIPPED, true", "other, PARKED, true"})
+    void a_waiting_event_of_its_key_holds_a_deadline_back_which_the_gauge_shows(
+            String key, String status, boolean fires) {
+        insert(1, "-1 hour");
+        jdbc.update("""
+                insert into parked_events (id, consumer, topic, partition, "offset", key, reason, status, closed_at)
+                values (gen_random_uuid(), 'c', 'answers', 0, 0, ?, '', ?, case when ? in ('REDRIVEN', 'SKIPPED') then now() end)
+                """, key, status, status);
+        DeadlineJob job = job(HEALTHY);
+
+        job.run();
+        job.run();
+
+        assertThat(firedNames()).hasSize(fires ? 1 : 0);
+        assertThat(job.overdueSeconds() > 3_500).isEqualTo(!fires);
+    }
+
+    @Test
+    void a_replica_without_the_handler_leaves_a_deadline_to_others_unless_the_handler_is_removed() {
+        insert(1, "-1 hour");
+
+        new DeadlineJob(jdbc, transaction, () -> HEALTHY, List.of("t/Other"), List.of("t/Gone")).run();
+        assertThat(pending.list()).hasSize(1);
+
+        new DeadlineJob(jdbc, transaction, () -> HEALTHY, List.of("t/Other"), List.of("t/Late")).run();
+        assertThat(pending.list()).isEmpty();
+        assertThat(firedNames()).isEmpty();
+    }
+
+    @Test
+    void without_deadlines_the_broker_is_not_watched() {
+        var job = new DeadlineJob(jdbc, transaction, () -> fail("Delivery was asked for"), List.of(), List.of());
+
+        assertThat(job.run()).isFalse();
+    }
+
+    private static DeadlineJob job(Delivery delivery) {
+        return new DeadlineJob(jdbc, transaction, () -> delivery, List.of("t/Late"), List.of());
+    }
+
+    private static long buffersOf(DeadlineJob job) {
+        long buffers = requireNonNull(transaction.execute(status -> {
+            long before = buffers();
+            job.run();
+            return buffers() - before;
+        }));
+        System.out.println(jdbc.queryForObject("select count(*) from saga_deadlines", Long.class) + " deadlines: "
+                + buffers + " buffers");
+        return buffers;
     }
 
     /** For one key, with three graces. Each has its number as name and payload, and is due a millisecond after the previous one. */

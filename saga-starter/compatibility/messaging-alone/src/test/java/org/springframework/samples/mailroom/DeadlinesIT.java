@@ -9,11 +9,14 @@ import static org.springframework.samples.mailroom.Reminders.NAME;
 import dev.paysaga.saga.deadline.Deadline;
 import dev.paysaga.saga.deadline.Deadlines;
 import dev.paysaga.saga.deadline.PendingDeadlines;
+import dev.paysaga.saga.inbox.Delivery;
 import dev.paysaga.saga.outbox.EventPublisher;
 import dev.paysaga.testkit.KafkaBroker;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -103,6 +106,30 @@ final class DeadlinesIT {
     }
 
     @Test
+    void a_reply_in_flight_holds_back_a_deadline_although_later_events_are_handled() {
+        inTransaction(() -> deadlines().schedule(TOPIC, "slow", NAME, DAY, new Overdue("late")));
+        Delivery delivery = mailroom.bean(Delivery.class);
+        await().atMost(PATIENCE).until(() -> delivery.state().hasWorkedFor(Duration.ofSeconds(1)));
+
+        reminders().replying.lock();
+        try {
+            produce(REPLIES, "slow", "Reply", "{}");
+            await().atMost(PATIENCE).until(reminders().replying::hasQueuedThreads);
+            mailroom.jdbc.update("update saga_deadlines set due_at = now()");
+            produce(REPLIES, "later", "Unhandled", "{}");
+
+            // The gauge rises only with runs of the job that find the deadline due and not fired.
+            var meters = mailroom.bean(MeterRegistry.class);
+            await().atMost(PATIENCE)
+                    .until(() -> meters.get("paysaga.deadlines.overdue").gauge().value() > 4);
+        } finally {
+            reminders().replying.unlock();
+        }
+
+        awaitOnly();
+    }
+
+    @Test
     void a_parked_deadline_keeps_its_headers_and_takes_effect_once_after_a_redrive() throws Exception {
         reminders().broken = true;
         inTransaction(() -> {
@@ -136,6 +163,20 @@ final class DeadlinesIT {
                         String.class,
                         (Object) keys.toArray(String[]::new)))
                 .containsExactlyInAnyOrder("Overdue k0", "Overdue k1", "Reminder k0", "Reminder k1");
+    }
+
+    @Test
+    void a_deadline_of_another_application_runs_no_handler() {
+        produce(
+                TOPIC,
+                "theirs",
+                "Overdue",
+                "{\"text\":\"theirs\"}",
+                "paysaga_deadline",
+                UUID.randomUUID().toString());
+        produce(TOPIC, "theirs", "Overdue", "{\"text\":\"plain\"}");
+
+        awaitOnly("theirs plain null");
     }
 
     @Test
@@ -177,11 +218,15 @@ final class DeadlinesIT {
     }
 
     private static void produce(String topic, String key, String type, String json) {
+        produce(topic, key, type, json, "tenant", "other");
+    }
+
+    private static void produce(String topic, String key, String type, String json, String header, String value) {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers());
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             var record = new ProducerRecord<>(topic, key, json);
-            record.headers().add("ce_type", type.getBytes(UTF_8)).add("tenant", "other".getBytes(UTF_8));
+            record.headers().add("ce_type", type.getBytes(UTF_8)).add(header, value.getBytes(UTF_8));
             assertThat(producer.send(record)).succeedsWithin(PATIENCE);
         }
     }

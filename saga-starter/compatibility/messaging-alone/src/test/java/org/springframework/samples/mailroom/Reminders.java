@@ -7,6 +7,7 @@ import dev.paysaga.saga.outbox.EventPublisher;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import org.springframework.beans.factory.annotation.Value;
 
 /** A question waits for its reply until a deadline, which sends a reminder. */
@@ -26,6 +27,9 @@ class Reminders {
 
     volatile boolean broken;
 
+    /** A reply is handled only while this can be acquired. */
+    final ReentrantLock replying = new ReentrantLock();
+
     private final EventPublisher events;
     private final Deadlines deadlines;
     private final String topic;
@@ -44,7 +48,12 @@ class Reminders {
     @EventHandler(topic = "${mail.replies:${mail.topic}}")
     void reply(Reply reply, ReceivedEvent event) {
         failIfBroken();
-        deadlines.cancel(topic, event.key(), NAME);
+        replying.lock();
+        try {
+            deadlines.cancel(topic, event.key(), NAME);
+        } finally {
+            replying.unlock();
+        }
     }
 
     @EventHandler(topic = "${mail.topic}")
