@@ -1,38 +1,53 @@
 package ${package};
 
 import dev.paysaga.events.RefundOrder;
+import dev.paysaga.saga.deadline.Deadlines;
 import dev.paysaga.saga.inbox.Delivery;
 import dev.paysaga.saga.inbox.EventHandler;
 import dev.paysaga.saga.outbox.EventPublisher;
+import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.Assert;
 
 /** Ships each paid order, or compensates by requesting its refund. An exception in a handler parks its order, and opens a work order. */
 @Component
-record Dispatch(JdbcClient jdbc, TransactionOperations transaction, EventPublisher events, Delivery delivery, Carrier carrier) {
+record Dispatch(JdbcClient jdbc, EventPublisher events, Deadlines deadlines, Delivery delivery, Carrier carrier) {
     static final String TOPIC = "shipping.events";
     static final String REFUND_NO = "not-shipped";
     private static final int ATTEMPTS = 3;
+    private static final String DEADLINE = "wait";
+    private static final Duration WAIT = Duration.ofSeconds(10);
+    private static final AtomicLong LAST_TURN_MILLIS = new AtomicLong();
 
+    record WaitEnded(UUID orderId) {}
     record ShipmentDue(UUID orderId) {}
     record OrderShipped(UUID orderId, String merchantId, String parcel) {}
     record RecallDue(UUID orderId, String parcel) {}
     record Shipment(UUID orderId, String merchantId, String country, boolean heldBack, boolean atRisk, int failures) {}
 
-    /** Only publishes: a failed call here would stop all orders. */
-    @Scheduled(fixedDelay = 1_000)
-    void publishDue() {
-        if (hasCaughtUp()) {
-            transaction.executeWithoutResult(status -> jdbc.sql("""
-                    update shipments set dispatched = true, due_at = now() where order_id = any (array(
-                        select order_id from shipments where waiting and changed_at < now() - interval '10 s' and not_before < now()
-                        order by changed_at limit 50 for update skip locked)) returning order_id""")
-                    .query(UUID.class).list().forEach(id -> events.publish(TOPIC, id, new ShipmentDue(id))));
+    /** Call it before you change the order's row: the handler of a deadline also locks the deadline first. */
+    void stopWaiting(UUID orderId) {
+        deadlines.cancel(TOPIC, orderId, DEADLINE);
+    }
+
+    /** The column "waiting" tells whether the order needs a ShipmentDue. */
+    void startWaiting(UUID orderId) {
+        if (jdbc.sql("select waiting from shipments where order_id = ?").param(orderId).query(Boolean.class).single()) {
+            deadlines.schedule(TOPIC, orderId, DEADLINE, WAIT, new WaitEnded(orderId));
+        }
+    }
+
+    /** Commits before the booking, so that a refund after a crash finds out that a parcel may exist. */
+    @EventHandler(topic = TOPIC)
+    void waited(WaitEnded ended) {
+        UUID id = ended.orderId();
+        if (jdbc.sql("update shipments set dispatched = true, due_at = now() where order_id = ? and waiting").param(id).update() > 0) {
+            events.publish(TOPIC, id, new ShipmentDue(id));
         }
     }
 
@@ -80,9 +95,16 @@ record Dispatch(JdbcClient jdbc, TransactionOperations transaction, EventPublish
         }
     }
 
-    /** Lets the events behind this one be read. The pause is random, so that a failing order does not stay ahead of the same others. */
+    /**
+     * Lets the events behind this one be read. Only 50 orders return per second, or a large backlog would keep the service behind.
+     * The pause is random, so that a failing order does not stay ahead of the same others.
+     */
     private void postpone(Shipment order, int failures) {
-        jdbc.sql("update shipments set dispatched = false, failures = ?, not_before = now() + random() * interval '10 s' where order_id = ?")
-                .params(failures, order.orderId()).update();
+        UUID id = order.orderId();
+        long now = System.currentTimeMillis();
+        long turn = LAST_TURN_MILLIS.updateAndGet(last -> Math.max(last + 20, now));
+        Duration pause = Duration.ofMillis(turn - now + ThreadLocalRandom.current().nextLong(WAIT.toMillis()));
+        jdbc.sql("update shipments set dispatched = false, failures = ? where order_id = ?").params(failures, id).update();
+        deadlines.schedule(TOPIC, id, DEADLINE, pause, new WaitEnded(id));
     }
 }

@@ -12,7 +12,7 @@ import org.springframework.util.Assert;
 
 /** Records what is known about each order. Each method shares a transaction with the inbox, so it takes effect once. */
 @Component
-record OrderHandlers(JdbcOperations jdbc, EventPublisher events) {
+record OrderHandlers(JdbcOperations jdbc, EventPublisher events, Dispatch dispatch) {
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
     void paid(OrderPaid order, ReceivedEvent event) {
@@ -21,6 +21,7 @@ record OrderHandlers(JdbcOperations jdbc, EventPublisher events) {
                 update shipments set paid = true, amount = ?, merchant_id = ?, country = ?
                 where order_id = ? and ? >= (select paid_since from shipping_start)""", order.getAmount(), order.getMerchantId(),
                 order.getMetadata() == null ? null : order.getMetadata().get("country"), order.getOrderId(), Timestamp.from(event.time()));
+        dispatch.startWaiting(order.getOrderId());
     }
 
     @EventHandler(topic = Topics.ORDER_COMPENSATIONS)
@@ -43,6 +44,7 @@ record OrderHandlers(JdbcOperations jdbc, EventPublisher events) {
     void refundFailed(OrderRefundFailed refund, ReceivedEvent event) {
         note(event, refund.getOrderId(), refund.getPayerBalance(), null, -refund.getAmount());
         jdbc.update("update shipments set dispatched = false where order_id = ? and parcel is null", refund.getOrderId());
+        dispatch.startWaiting(refund.getOrderId());
     }
 
     @EventHandler(topic = Topics.ORDER_EVENTS)
@@ -64,6 +66,7 @@ record OrderHandlers(JdbcOperations jdbc, EventPublisher events) {
 
     /** Any event can be the first, because two topics have no common order. Null changes nothing. See V102 for the columns. */
     private void note(ReceivedEvent event, UUID orderId, PayerBalance balance, Boolean atRisk, Long requested) {
+        dispatch.stopWaiting(orderId);
         jdbc.update("insert into shipments (order_id) values (?) on conflict do nothing", orderId);
         jdbc.update("""
                 update shipments set returned = coalesce(?, returned), at_risk = coalesce(?, at_risk), changed_at = now(),
@@ -75,5 +78,6 @@ record OrderHandlers(JdbcOperations jdbc, EventPublisher events) {
                 where order_id = ? and (held_back or at_risk) and not recalled and ? < booked_at + interval '5 min' returning parcel""",
                 String.class, orderId, Timestamp.from(event.time()))
                 .forEach(parcel -> events.publish(Dispatch.TOPIC, orderId, new Dispatch.RecallDue(orderId, parcel)));
+        dispatch.startWaiting(orderId);
     }
 }

@@ -13,8 +13,11 @@ record OverdueOrders(JdbcOperations jdbc) implements HealthIndicator {
 
     @Override
     public Health health() {
-        List<UUID> orders = jdbc.queryForList(
-                "select order_id from shipments where waiting and changed_at < now() - interval '5 min' order by changed_at limit 10", UUID.class);
+        // An order with a parked event waits for an operator, and has a work order.
+        List<UUID> orders = jdbc.queryForList("""
+                select order_id from shipments where waiting and changed_at < now() - interval '5 min'
+                    and not exists (select from parked_events where key = order_id::text and closed_at is null)
+                order by changed_at limit 10""", UUID.class);
         return (orders.isEmpty() ? Health.up() : Health.down().withDetail("orders", orders)).build();
     }
 }

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -56,8 +57,9 @@ class ShippingIT {
     @Test
     void a_crash_at_any_step_leaves_one_parcel() {
         UUID order = id();
+        var starts = new AtomicInteger();
         Crashes.atEachStep(
-                () -> carrier.requests.isEmpty() ? start() : startAsIfCaughtUp(),
+                () -> starts.getAndIncrement() == 0 ? start() : startAsIfCaughtUp(),
                 service -> publish(paid(order).build()),
                 service -> !keys(Dispatch.TOPIC, "OrderShipped").isEmpty() || !shipped().isEmpty(),
                 service -> {
@@ -188,6 +190,23 @@ class ShippingIT {
             await().atMost(PATIENCE)
                     .failFast(() -> assertThat(carrier.parcels).isEmpty())
                     .untilAsserted(() -> assertThat(reported("Held back")).containsExactly(order));
+        }
+    }
+
+    @Test
+    void an_order_whose_refund_is_parked_is_not_shipped() {
+        UUID order = id(), other = id();
+
+        try (var service = start()) {
+            jdbc.execute("alter table shipments add constraint fault check (returned = 0)");
+            publish(paid(order).build(), refunded(order, 600));
+            await().atMost(PATIENCE).until(() -> reported("fault").contains(order));
+            publish(paid(other).build());
+
+            await().atMost(PATIENCE).until(() -> shipped().contains(other));
+            assertThat(keys(Dispatch.TOPIC, "ShipmentDue")).doesNotContain(order.toString());
+            jdbc.update("update shipments set changed_at = now() - interval '6 min'");
+            assertThat(service.getBean("overdueOrders", HealthIndicator.class).health().getStatus()).isEqualTo(Status.UP);
         }
     }
 

@@ -2,7 +2,6 @@
 create table shipping_start as select min(installed_on)::timestamptz as paid_since from flyway_schema_history;
 
 alter table shipments
-    add column not_before timestamptz not null default now(), -- of the next ShipmentDue
     add column failures   integer     not null default 0,     -- refusals and timeouts of the carrier
     add column booked_at  timestamptz,
     add column recalled   boolean     not null default false; -- RecallDue was published
