@@ -113,18 +113,16 @@ final class ApplicationTopics implements AutoCloseable {
         }
     }
 
-    /** Whether Kafka has the outbox's events, and the groups have read all records. */
+    /** Whether Kafka has the outbox's events, and the groups have read all records. Meanwhile more may have been published. */
     boolean areSettled() {
         List<String> published = published();
         readToEnds();
         var received = new HashSet<String>();
         records.forEach(record -> received.add(header(record, CloudEventHeaders.ID)));
-        return received.containsAll(published)
-                && groups.stream().allMatch(this::hasReadAll)
-                && published().size() == published.size();
+        return received.containsAll(published) && groups.stream().allMatch(this::hasReadAll);
     }
 
-    private List<String> published() {
+    List<String> published() {
         return jdbc.query("select id from outbox where seq > ?", (row, number) -> row.getString(1), lastOldRow);
     }
 

@@ -1,5 +1,6 @@
 package dev.paysaga.testkit;
 
+import dev.paysaga.saga.SagaProperties;
 import dev.paysaga.saga.inbox.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,68 +29,115 @@ final class CrashRun {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final Supplier<ConfigurableApplicationContext> start;
-    private final HeldCommits commits;
-    private final ApplicationTopics topics;
+    private final List<Member> members = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
 
-    private ConfigurableApplicationContext application;
     private List<String> parkedBefore = List.of();
     private long deadline;
 
     /** The latest exception of a callback while the run waits. */
     private @Nullable Throwable lastFailure;
 
-    private CrashRun(Supplier<ConfigurableApplicationContext> start, ConfigurableApplicationContext first) {
-        this.start = start;
-        this.application = first;
-        this.commits = new HeldCommits(first);
-        this.topics = new ApplicationTopics(first, commits.jdbc());
-    }
+    /** One application, across its restarts. */
+    private static final class Member {
+        final Supplier<ConfigurableApplicationContext> start;
+        final String name;
+        final HeldCommits commits;
+        final ApplicationTopics topics;
+        ConfigurableApplicationContext context;
 
-    static List<String> execute(
-            Supplier<ConfigurableApplicationContext> start,
-            Consumer<ConfigurableApplicationContext> stimulus,
-            Predicate<ConfigurableApplicationContext> done,
-            Consumer<ConfigurableApplicationContext> outcome) {
-        try (ConfigurableApplicationContext first = start.get()) {
-            var run = new CrashRun(start, first);
+        Member(Supplier<ConfigurableApplicationContext> start) {
+            this.start = start;
+            this.context = start.get();
             try {
-                run.crashAtEachStep(stimulus, done);
-                run.deliverAgain();
-                run.check(outcome);
-                return List.copyOf(run.steps);
+                this.commits = new HeldCommits(context);
+                this.topics = new ApplicationTopics(context, commits.jdbc());
+                this.name = context.getBean(SagaProperties.class).serviceName();
+            } catch (RuntimeException e) {
+                context.close();
+                throw e;
+            }
+        }
+
+        boolean hasCaughtUp() {
+            Delivery delivery = context.getBeanProvider(Delivery.class).getIfUnique();
+            return delivery == null || delivery.state().worked().isPositive();
+        }
+
+        void close() {
+            try {
+                commits.remove();
             } finally {
-                run.commits.remove();
-                run.application.close();
-                run.topics.close();
+                context.close();
+                topics.close();
             }
         }
     }
 
+    private CrashRun() {}
+
+    /** The callbacks get the current contexts, in the order of their starts. */
+    static List<String> execute(
+            List<Supplier<ConfigurableApplicationContext>> starts,
+            Consumer<List<ConfigurableApplicationContext>> stimulus,
+            Predicate<List<ConfigurableApplicationContext>> done,
+            Consumer<List<ConfigurableApplicationContext>> outcome) {
+        var run = new CrashRun();
+        try {
+            starts.forEach(start -> run.members.add(new Member(start)));
+            run.crashAtEachStep(stimulus, done);
+            run.deliverAgain();
+            run.check(outcome);
+            return List.copyOf(run.steps);
+        } finally {
+            run.members.forEach(Member::close);
+        }
+    }
+
+    private List<ConfigurableApplicationContext> contexts() {
+        return members.stream().map(member -> member.context).toList();
+    }
+
     private void crashAtEachStep(
-            Consumer<ConfigurableApplicationContext> stimulus, Predicate<ConfigurableApplicationContext> done) {
-        crashUntil("the application has read the events from before the test", this::hasCaughtUp);
-        topics.markStart();
-        parkedBefore = commits.parkedEvents();
-        commits.install();
+            Consumer<List<ConfigurableApplicationContext>> stimulus,
+            Predicate<List<ConfigurableApplicationContext>> done) {
+        crashUntil(
+                "the events from before the test have been read",
+                () -> members.stream().allMatch(Member::hasCaughtUp));
+        members.forEach(member -> member.topics.markStart());
+        parkedBefore = parkedEvents();
+        members.forEach(member -> member.commits.install());
         stimulate(stimulus);
-        crashUntil("the work is done", () -> done.test(application));
-        crashUntil("all events are published and handled", topics::areSettled);
+        crashUntil("the work is done", () -> done.test(contexts()));
+        crashUntil("all events are published and handled", this::isSettled);
         if (steps.isEmpty()) {
             throw failure("The crash test found no step: no transaction handled or published an event.", null);
         }
     }
 
-    private boolean hasCaughtUp() {
-        Delivery delivery = application.getBeanProvider(Delivery.class).getIfUnique();
-        return delivery == null || delivery.state().worked().isPositive();
+    /** After the first round Kafka has all events. The second shows that each application has read those of the others. */
+    private boolean isSettled() {
+        long before = published();
+        return Stream.concat(members.stream(), members.stream()).allMatch(member -> member.topics.areSettled())
+                && published() == before;
+    }
+
+    private long published() {
+        return members.stream()
+                .mapToLong(member -> member.topics.published().size())
+                .sum();
+    }
+
+    private List<String> parkedEvents() {
+        return members.stream()
+                .flatMap(member -> HeldCommits.parkedEvents(member.commits.jdbc()).stream())
+                .toList();
     }
 
     /** The stimulus has its own thread, because its transaction may be the one that is held. */
-    private void stimulate(Consumer<ConfigurableApplicationContext> stimulus) {
+    private void stimulate(Consumer<List<ConfigurableApplicationContext>> stimulus) {
         while (true) {
-            ConfigurableApplicationContext current = application;
+            List<ConfigurableApplicationContext> current = contexts();
             Future<Boolean> attempt = Task.run(() -> {
                 stimulus.accept(current);
                 return true;
@@ -108,16 +156,18 @@ final class CrashRun {
     }
 
     private void deliverAgain() {
-        application.close();
-        topics.rewind();
         print("Delivering each event a second time");
-        restart();
-        crashUntil("the records are handled a second time", topics::areSettled);
+        for (Member member : members) {
+            member.context.close();
+            member.topics.rewind();
+            restart(member);
+        }
+        crashUntil("the records are handled a second time", this::isSettled);
     }
 
-    private void check(Consumer<ConfigurableApplicationContext> outcome) {
+    private void check(Consumer<List<ConfigurableApplicationContext>> outcome) {
         try {
-            outcome.accept(application);
+            outcome.accept(contexts());
         } catch (AssertionError wrong) {
             throw failure("""
                     The outcome is wrong after the crashes: %s
@@ -127,7 +177,7 @@ final class CrashRun {
                       - a KafkaTemplate send instead of EventPublisher, or a @KafkaListener instead of an @EventHandler,
                       - state that is kept in memory.""".formatted(wrong.getMessage()), wrong);
         }
-        if (!parkedBefore.containsAll(commits.parkedEvents())) {
+        if (!parkedBefore.containsAll(parkedEvents())) {
             throw failure("A step has not completed: its event is parked.", null);
         }
     }
@@ -137,15 +187,25 @@ final class CrashRun {
             renewDeadline();
         }
         while (true) {
-            List<HeldCommits.Step> held = commits.held();
-            if (!held.isEmpty()) {
-                crash(held);
-            } else if (holds(reached)) {
+            if (crashAtHeldStep()) {
+                continue;
+            }
+            if (holds(reached)) {
                 return;
-            } else {
-                pause(goal);
+            }
+            pause(goal);
+        }
+    }
+
+    private boolean crashAtHeldStep() {
+        for (Member member : members) {
+            List<HeldCommits.Step> held = member.commits.held();
+            if (!held.isEmpty()) {
+                crash(member, held);
+                return true;
             }
         }
+        return false;
     }
 
     /** A condition may throw at first, for example for a row that does not exist yet. */
@@ -158,9 +218,9 @@ final class CrashRun {
         }
     }
 
-    private void crash(List<HeldCommits.Step> held) {
+    private void crash(Member member, List<HeldCommits.Step> held) {
         for (HeldCommits.Step step : held) {
-            steps.add(topics.describe(step));
+            steps.add((members.size() > 1 ? member.name + ", " : "") + member.topics.describe(step));
             print("Crash " + steps.size() + ": " + steps.getLast());
         }
         if (steps.size() > MOST_STEPS) {
@@ -168,15 +228,15 @@ final class CrashRun {
                     "More than " + MOST_STEPS + " steps. Use a smaller stimulus, and one that is safe to repeat.",
                     null);
         }
-        kill();
+        kill(member);
         // Only now, so that no retry of the old application has committed these steps.
-        commits.allow(held);
-        restart();
+        member.commits.allow(held);
+        restart(member);
     }
 
     /** The pools go first: a killed process could not write to its database either. Its errors are not worth logging. */
-    private void kill() {
-        ConfigurableApplicationContext dying = application;
+    private void kill(Member member) {
+        ConfigurableApplicationContext dying = member.context;
         LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
         List<LoggerConfiguration> levels = logging.getLoggerConfigurations().stream()
                 .filter(logger -> logger.getConfiguredLevel() != null)
@@ -194,7 +254,7 @@ final class CrashRun {
         });
         renewDeadline();
         try {
-            while (commits.terminate() || !closing.isDone()) {
+            while (member.commits.terminate() || !closing.isDone()) {
                 pause("the application has stopped");
             }
         } finally {
@@ -202,20 +262,20 @@ final class CrashRun {
         }
     }
 
-    private void restart() {
+    private void restart(Member member) {
         renewDeadline();
-        Task<ConfigurableApplicationContext> starting = Task.run(start::get);
+        Task<ConfigurableApplicationContext> starting = Task.run(member.start::get);
         while (!starting.isDone()) {
             if (starting.isCommitting()) {
                 // The start itself publishes an event. That would be a new step after each restart.
-                commits.releasePublishers();
+                member.commits.releasePublishers();
             }
             pause("the application has started again");
         }
         if (starting.state() != Future.State.SUCCESS) {
             throw failure("The application did not start again.", starting.exceptionNow());
         }
-        application = Objects.requireNonNull(starting.resultNow());
+        member.context = Objects.requireNonNull(starting.resultNow());
         renewDeadline();
     }
 
@@ -241,7 +301,7 @@ final class CrashRun {
         for (int index = 0; index < steps.size(); index++) {
             text.append("\nCrash ").append(index + 1).append(": ").append(steps.get(index));
         }
-        commits.parkedEvents().forEach(event -> text.append("\nParked: ").append(event));
+        parkedEvents().forEach(event -> text.append("\nParked: ").append(event));
         return new AssertionError(text.toString(), cause);
     }
 

@@ -1,12 +1,16 @@
 package dev.paysaga.testkit;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowingConsumer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Crashes an application at each of its steps. See "Test a crash" in docs/starter/starter.md. */
+/** Crashes applications at each of their steps. See "Test a crash" in docs/starter/starter.md. */
 public final class Crashes {
 
     private Crashes() {}
@@ -27,6 +31,38 @@ public final class Crashes {
             ThrowingConsumer<ConfigurableApplicationContext> stimulus,
             Predicate<ConfigurableApplicationContext> done,
             ThrowingConsumer<ConfigurableApplicationContext> outcome) {
-        return CrashRun.execute(start, stimulus, done, outcome);
+        return CrashRun.execute(
+                List.of(start),
+                contexts -> stimulus.accept(contexts.getFirst()),
+                contexts -> done.test(contexts.getFirst()),
+                contexts -> outcome.accept(contexts.getFirst()));
+    }
+
+    /**
+     * The same for the applications of a saga, on new databases and a new broker. Only the application whose step it is crashes.
+     * Deadlines run in real time, so one that is shorter than the restarts can fire.
+     */
+    public static List<String> atEachStep(
+            Applications applications,
+            ThrowingConsumer<RunningApplications> stimulus,
+            Predicate<RunningApplications> done,
+            ThrowingConsumer<RunningApplications> outcome) {
+        List<Class<?>> mains = applications.launchers().getFirst().all();
+        Function<List<ConfigurableApplicationContext>, RunningApplications> running =
+                contexts -> new RunningApplications(mains, contexts);
+        String registry = "mock://" + UUID.randomUUID();
+        try (KafkaBroker kafka = KafkaBroker.start()) {
+            var starts = new ArrayList<Supplier<ConfigurableApplicationContext>>();
+            for (Launcher launcher : applications.launchers()) {
+                Map<String, Object> properties = TestServers.properties(launcher.createDatabase(), kafka);
+                properties.put("saga.schema-registry-url", registry);
+                starts.add(() -> launcher.start(properties));
+            }
+            return CrashRun.execute(
+                    starts,
+                    contexts -> stimulus.accept(running.apply(contexts)),
+                    contexts -> done.test(running.apply(contexts)),
+                    contexts -> outcome.accept(running.apply(contexts)));
+        }
     }
 }

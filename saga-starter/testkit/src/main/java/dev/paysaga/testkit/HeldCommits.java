@@ -116,7 +116,7 @@ final class HeldCommits {
         jdbc.queryForList("select pg_cancel_backend(pid)" + HELD + " and application_name like 'held publish %'");
     }
 
-    List<String> parkedEvents() {
+    static List<String> parkedEvents(JdbcOperations jdbc) {
         return jdbc.query("""
                 select format('%s of %s with the key %s: %s', coalesce(event_type, 'a record'), topic, key, reason)
                 from parked_events where closed_at is null order by parked_at

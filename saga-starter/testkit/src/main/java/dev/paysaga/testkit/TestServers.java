@@ -21,6 +21,10 @@ public final class TestServers {
 
     /** Properties for a service on this database and this broker. */
     public static Map<String, Object> properties(PostgresDatabase database, KafkaBroker broker) {
+        return properties(database, broker.bootstrapServers());
+    }
+
+    static Map<String, Object> properties(PostgresDatabase database, String bootstrapServers) {
         var properties = new LinkedHashMap<String, Object>();
         properties.put("spring.datasource.url", database.url());
         properties.put("spring.datasource.username", database.username());
@@ -32,7 +36,7 @@ public final class TestServers {
         // An overloaded machine must not lead to time-outs of the pool or of HTTP connections.
         properties.put("spring.datasource.hikari.connection-timeout", 60_000);
         properties.put("server.tomcat.connection-timeout", "5m");
-        properties.put("spring.kafka.bootstrap-servers", broker.bootstrapServers());
+        properties.put("spring.kafka.bootstrap-servers", bootstrapServers);
         properties.put("saga.schema-registry-url", "mock://" + UUID.randomUUID());
         properties.put("saga.partitions", 3);
         // Absent if the application has only the small artifacts and uses no bearer tokens.

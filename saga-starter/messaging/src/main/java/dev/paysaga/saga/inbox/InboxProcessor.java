@@ -176,6 +176,11 @@ public final class InboxProcessor implements Reprocessor {
         metrics.ignored(poll.size() - records.size());
     }
 
+    /** Whether the service consumes the record's topic, and would handle or park the record. */
+    public boolean wants(ConsumerRecord<byte[], byte[]> record) {
+        return types.consumes(record.topic()) && isWanted(reader.read(record));
+    }
+
     private boolean isWanted(InboxRecord event) {
         return event.body() == null
                 || types.handles(event.topic(), event.body())
