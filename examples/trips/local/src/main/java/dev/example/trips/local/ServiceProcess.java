@@ -50,14 +50,14 @@ final class ServiceProcess {
         command.addAll(List.of(arguments));
         launcher =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
-        launcher.environment().put("CLASSPATH", classPath(application));
-        launcher.environment().put("DATABASE_PASSWORD", database.password());
-        launcher.environment().put("RELAY_PASSWORD", database.relayPassword());
+        set("CLASSPATH", classPath(application));
+        set("DATABASE_PASSWORD", database.password());
+        set("RELAY_PASSWORD", database.relayPassword());
         // The testkit runs these handlers before it stops its servers.
         SpringApplication.getShutdownHandlers().add(this::stop);
     }
 
-    /** Leaves out the other services, because their properties and migrations have the same names. */
+    /** Leaves out tests, and the other services, whose properties and migrations have the same names. */
     private static String classPath(Class<?> application) {
         List<File> others = LocalTrips.APPLICATIONS.stream()
                 .filter(other -> !other.equals(application))
@@ -67,7 +67,8 @@ final class ServiceProcess {
                         .toString())))
                 .toList();
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !others.contains(new File(entry).getAbsoluteFile()))
+                .filter(entry -> !entry.endsWith("test-classes"))
+.filter(entry -> !others.contains(new File(entry).getAbsoluteFile()))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -88,6 +89,11 @@ final class ServiceProcess {
                             .openStream()
                             .close());
         }
+    }
+
+    /** Sets an environment variable for the next start. */
+    void set(String variable, String value) {
+        launcher.environment().put(variable, value);
     }
 
     long pid() {

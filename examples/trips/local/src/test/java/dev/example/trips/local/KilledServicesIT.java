@@ -35,10 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The three services as processes. Each test has its own tenant; their order only saves restarts. */
+/** The three services as processes. Each test has its own tenant, and begins with the processes that the one before has left. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class KilledServicesIT {
-    private static final int STOCK = 1000;
+    private static final int ROOMS = 3000;
+    private static final int CARS = 1002;
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private static ServiceProcess trip;
@@ -53,7 +54,6 @@ final class KilledServicesIT {
             trip = new ServiceProcess(
                     TripApplication.class,
                     first.getLocalPort(),
-                    "--trips.deadline=10s",
                     "--saga.idempotency.lease=10s");
             hotel = new ServiceProcess(HotelApplication.class, second.getLocalPort());
             car = new ServiceProcess(CarApplication.class, third.getLocalPort());
@@ -61,7 +61,7 @@ final class KilledServicesIT {
     }
 
     @AfterAll
-    static void end() {
+    static void killAll() {
         Stream.of(trip, hotel, car).forEach(ServiceProcess::kill);
     }
 
@@ -69,10 +69,10 @@ final class KilledServicesIT {
     @Order(1)
     void no_trip_is_canceled_if_its_answers_arrive_while_the_trip_service_is_down_past_the_deadline()
             throws IOException {
-        hotel.kill();
-        car.kill();
+        killAll();
+        trip.set("TRIPS_DEADLINE", "10s");
         start(trip);
-        IntStream.range(0, 10).forEach(key -> request("early", key));
+        IntStream.range(0, 10).forEach(key -> request("early", key, "Lisbon"));
         await().until(() -> events("early", "trip-requests"), Map.of("TripRequested", 10L)::equals);
         trip.kill();
 
@@ -94,7 +94,7 @@ final class KilledServicesIT {
         start(trip, hotel, car);
         car.kill();
 
-        IntStream.range(0, 10).forEach(key -> request("carless", key));
+        IntStream.range(0, 10).forEach(key -> request("carless", key, "Lisbon"));
 
         await().untilAsserted(() -> assertThat(events("carless", "hotel-events"))
                 .containsOnly(entry("RoomReserved", 10L), entry("RoomReleased", 10L)));
@@ -106,24 +106,25 @@ final class KilledServicesIT {
     @Order(3)
     void no_room_or_car_is_lost_or_doubled_when_each_service_is_killed_under_load() throws IOException {
         start(trip, hotel, car);
+        // From its kill on, so that trips outlast the other restarts.
+        trip.set("TRIPS_DEADLINE", "10m");
         int requested = 0;
         try (var clients = Executors.newFixedThreadPool(4)) {
-            for (ServiceProcess victim : List.of(hotel, car, trip)) {
+            for (ServiceProcess victim : List.of(trip, hotel, car)) {
                 List<CompletableFuture<Void>> requests = IntStream.range(requested, requested + 60)
-                        .mapToObj(key -> CompletableFuture.runAsync(() -> request("busy", key), clients))
+                        .mapToObj(key -> CompletableFuture.runAsync(() -> request("busy", key, key % 3 == 0 ? "Venice" : "Lisbon"), clients))
                         .toList();
                 int before = requested;
                 String handled = victim.equals(trip)
                         ? "select id from trip where tenant = 'busy' and (status <> 'PENDING' or has_room)"
                         : "select trip_id from reservation where tenant = 'busy'";
                 await().pollInterval(Duration.ofMillis(20))
-                        .until(() -> column(victim, handled).size() > before);
+                        .until(() -> column(victim, handled).size() > before + 5);
                 victim.kill();
                 start(victim);
                 requests.forEach(CompletableFuture::join);
                 requested += requests.size();
-                assertThat(tripIds("busy")).as("one trip per idempotency key").hasSize(requested);
-                System.out.println("After the kill of " + victim.url + ": " + settledOutcomes("busy"));
+                assertThat(settledOutcomes("busy")).containsOnly(entry("TripConfirmed", requested * 2L / 3), entry("TripCanceled", requested / 3L));
             }
         }
     }
@@ -152,8 +153,8 @@ final class KilledServicesIT {
             assertThat(column(trip, "select id from trip where status = 'PENDING'"))
                     .isEmpty();
             List<String> confirmed = column(trip, "select id from trip where status = 'CONFIRMED'");
-            assertStock(hotel, "hotel", "free_rooms", confirmed);
-            assertStock(car, "station", "free_cars", confirmed);
+            assertStock(hotel, "hotel", "free_rooms", ROOMS, confirmed);
+            assertStock(car, "station", "free_cars", CARS, confirmed);
             for (ServiceProcess service : List.of(hotel, car)) {
                 assertThat(column(service, "select trip_id from reservation where tenant = ?", tenant))
                         .hasSameElementsAs(all);
@@ -169,11 +170,11 @@ final class KilledServicesIT {
         return outcomes(tenant);
     }
 
-    private static void assertStock(ServiceProcess service, String table, String free, List<String> confirmed) {
+    private static void assertStock(ServiceProcess service, String table, String free, int stock, List<String> confirmed) {
         assertThat(column(service, "select trip_id from reservation where " + table + "_city is not null"))
                 .hasSameElementsAs(confirmed);
-        assertThat(column(service, "select " + free + " from " + table + " where city = 'Lisbon'"))
-                .containsExactly(String.valueOf(STOCK - confirmed.size()));
+        assertThat(column(service, "select sum(" + free + ") from " + table))
+                .containsExactly(String.valueOf(stock - confirmed.size()));
     }
 
     private static Map<String, Long> outcomes(String tenant) {
@@ -196,10 +197,10 @@ final class KilledServicesIT {
     }
 
     /** Repeats the request until it is known to have taken effect, as a client would. */
-    private static void request(String tenant, int key) {
+    private static void request(String tenant, int key, String city) {
         await().ignoreExceptionsInstanceOf(IOException.class)
                 .until(
-                        () -> post(tenant, key, "Lisbon"),
+                        () -> post(tenant, key, city),
                         response ->
                                 response.statusCode() == 201 || response.body().contains("already-executed"));
     }
@@ -232,6 +233,6 @@ final class KilledServicesIT {
         return Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(500));
+                .pollInterval(Duration.ofSeconds(1));
     }
 }
