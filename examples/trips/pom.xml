@@ -7,7 +7,9 @@
         <version>${revision}</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
+    <groupId>dev.example</groupId>
     <artifactId>trips</artifactId>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <description>Example: a saga that books a room and a car, or neither.</description>
 
@@ -17,10 +19,6 @@
         <module>car</module>
         <module>local</module>
     </modules>
-
-    <properties>
-        <maven.deploy.skip>true</maven.deploy.skip>
-    </properties>
 
     <dependencies>
         <dependency>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
     <parent>
-        <groupId>dev.paysaga</groupId>
+        <groupId>dev.example</groupId>
         <artifactId>trips</artifactId>
         <version>${revision}</version>
     </parent>
@@ -11,17 +11,17 @@
 
     <dependencies>
         <dependency>
-            <groupId>dev.paysaga</groupId>
+            <groupId>dev.example</groupId>
             <artifactId>trips-trip</artifactId>
             <version>${project.version}</version>
         </dependency>
         <dependency>
-            <groupId>dev.paysaga</groupId>
+            <groupId>dev.example</groupId>
             <artifactId>trips-hotel</artifactId>
             <version>${project.version}</version>
         </dependency>
         <dependency>
-            <groupId>dev.paysaga</groupId>
+            <groupId>dev.example</groupId>
             <artifactId>trips-car</artifactId>
             <version>${project.version}</version>
         </dependency>

@@ -68,7 +68,7 @@ final class ServiceProcess {
                 .toList();
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.endsWith("test-classes"))
-.filter(entry -> !others.contains(new File(entry).getAbsoluteFile()))
+                .filter(entry -> !others.contains(new File(entry).getAbsoluteFile()))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 

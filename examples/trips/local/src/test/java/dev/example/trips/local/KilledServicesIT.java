@@ -51,10 +51,7 @@ final class KilledServicesIT {
         try (var first = new ServerSocket(0);
                 var second = new ServerSocket(0);
                 var third = new ServerSocket(0)) {
-            trip = new ServiceProcess(
-                    TripApplication.class,
-                    first.getLocalPort(),
-                    "--saga.idempotency.lease=10s");
+            trip = new ServiceProcess(TripApplication.class, first.getLocalPort(), "--saga.idempotency.lease=10s");
             hotel = new ServiceProcess(HotelApplication.class, second.getLocalPort());
             car = new ServiceProcess(CarApplication.class, third.getLocalPort());
         }
@@ -112,7 +109,8 @@ final class KilledServicesIT {
         try (var clients = Executors.newFixedThreadPool(4)) {
             for (ServiceProcess victim : List.of(trip, hotel, car)) {
                 List<CompletableFuture<Void>> requests = IntStream.range(requested, requested + 60)
-                        .mapToObj(key -> CompletableFuture.runAsync(() -> request("busy", key, key % 3 == 0 ? "Venice" : "Lisbon"), clients))
+                        .mapToObj(key -> CompletableFuture.runAsync(
+                                () -> request("busy", key, key % 3 == 0 ? "Venice" : "Lisbon"), clients))
                         .toList();
                 int before = requested;
                 String handled = victim.equals(trip)
@@ -124,7 +122,9 @@ final class KilledServicesIT {
                 start(victim);
                 requests.forEach(CompletableFuture::join);
                 requested += requests.size();
-                assertThat(settledOutcomes("busy")).containsOnly(entry("TripConfirmed", requested * 2L / 3), entry("TripCanceled", requested / 3L));
+                assertThat(settledOutcomes("busy"))
+                        .containsOnly(
+                                entry("TripConfirmed", requested * 2L / 3), entry("TripCanceled", requested / 3L));
             }
         }
     }
@@ -170,7 +170,8 @@ final class KilledServicesIT {
         return outcomes(tenant);
     }
 
-    private static void assertStock(ServiceProcess service, String table, String free, int stock, List<String> confirmed) {
+    private static void assertStock(
+            ServiceProcess service, String table, String free, int stock, List<String> confirmed) {
         assertThat(column(service, "select trip_id from reservation where " + table + "_city is not null"))
                 .hasSameElementsAs(confirmed);
         assertThat(column(service, "select sum(" + free + ") from " + table))
