@@ -15,6 +15,7 @@ import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
+import org.springframework.util.FileSystemUtils;
 
 /** A broker in this JVM, on free ports. */
 final class EmbeddedKafkaBroker implements KafkaBroker.Process {
@@ -57,6 +58,7 @@ final class EmbeddedKafkaBroker implements KafkaBroker.Process {
     @Override
     public void remove() {
         stop();
+        FileSystemUtils.deleteRecursively(directory.toFile());
     }
 
     private KafkaRaftServer boot() {
