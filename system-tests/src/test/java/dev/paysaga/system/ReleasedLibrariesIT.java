@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringBootVersion;
 
 /**
  * Follows docs/starter/add-a-service.md outside the checkout, with the published libraries only. The last release's applications must
@@ -144,6 +145,19 @@ class ReleasedLibrariesIT {
         Files.writeString(pom, Files.readString(pom).replace(version + last.version(), version + Repository.version()));
 
         assertThat(asUser("--file", pom.toString(), "verify")).containsPattern(passed("ShippingIT"));
+    }
+
+    @Test
+    void a_copy_of_the_trips_example_passes_its_saga_test_with_the_parent_of_the_guide() throws IOException {
+        Path copy = Files.move(folder.resolve("sources/examples/trips"), folder.resolve("my-saga"));
+        String parent = Files.readString(Repository.ROOT.resolve("docs/starter/starter.md"))
+                .split("```xml")[1]
+                .split("```")[0];
+        assertThat(parent).contains("<version>" + SpringBootVersion.getVersion() + "</version>");
+        replace(copy.resolve("pom.xml"), "(?s)<parent>.*</parent>", parent);
+
+        assertThat(asUser("--file", copy.toString(), "verify", "-Dit.test=TripSagaIT"))
+                .containsPattern(passed("TripSagaIT"));
     }
 
     @Nested

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class VersionTest {
 
     private static final Pattern VERSION = Pattern.compile(
-            "(paysaga/[\\w-]+:|newTag: |archetypeVersion=|target/paysaga-|(?<!>avro</artifactId>\\s{1,9})<version>)\\d+\\.\\d+\\.\\d+");
+            "(paysaga/[\\w-]+:|newTag: |archetypeVersion=|target/paysaga-|(?<!>(avro|spring-boot-starter-parent)</artifactId>\\s{1,9})<version>)\\d+\\.\\d+\\.\\d+");
 
     @ParameterizedTest
     @ValueSource(

@@ -14,16 +14,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The diff that opens docs/starter/starter.md is the whole difference between the two applications. */
+/** The diff in docs/starter/starter.md is the whole difference between the two applications. */
 @Tag("starter")
 final class DocumentedDiffTest {
     /** Hunks by file name. */
     private final Map<String, String> diff = new HashMap<>();
 
     DocumentedDiffTest() throws IOException {
-        String firstBlock =
-                Files.readString(Path.of("../../../docs/starter/starter.md")).split("```")[1];
-        Stream.of(firstBlock.split("(?m)^--- "))
+        String block = Files.readString(Path.of("../../../docs/starter/starter.md"))
+                .split("```diff")[1]
+                .split("```")[0];
+        Stream.of(block.split("(?m)^--- "))
                 .skip(1)
                 .map(file -> file.split("\n", 2))
                 .forEach(file -> diff.put(file[0], file[1]));
