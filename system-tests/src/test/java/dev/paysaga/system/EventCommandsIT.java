@@ -87,6 +87,25 @@ class EventCommandsIT {
     }
 
     @Test
+    void the_timeline_of_an_order_has_causes_before_effects() {
+        shop.paidOrder();
+
+        Await.until("the timeline has ended", 60, () -> timeline().contains("OrderPaid"));
+        assertThat(timeline())
+                .containsSubsequence("OrderPlaced", "StockReserved", "OrderConfirmed", "PaymentCaptured", "OrderPaid")
+                .containsOnlyOnce("OrderPlaced")
+                .contains("amount 10.00 EUR");
+        assertThat(SharedStack.PAYSAGA.succeed(
+                        "tail", "--key", shop.orderId, "--bootstrap-server", STACK.bootstrapServers(), "order.events"))
+                .contains("OrderPlaced", "Avro needs --registry-url")
+                .doesNotContain("StockReserved");
+    }
+
+    private String timeline() {
+        return SharedStack.PAYSAGA.succeed("tail", "--key", shop.orderId);
+    }
+
+    @Test
     void an_abandoned_consumer_group_is_not_work_in_flight() throws Exception {
         shop.paidOrder();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", STACK.bootstrapServers()))) {

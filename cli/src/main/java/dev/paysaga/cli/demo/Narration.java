@@ -1,6 +1,7 @@
 package dev.paysaga.cli.demo;
 
 import dev.paysaga.cli.command.Terminal;
+import dev.paysaga.cli.events.EventText;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.ComposeCommands;
 import dev.paysaga.events.OrderCanceled;
@@ -48,7 +49,6 @@ final class Narration {
     private static final int SUMMARIZED_ORDERS = 10;
 
     private static final int REMEMBERED = 20_000;
-    private static final int LONGEST_TEXT = 160;
 
     private final PrintStream out;
     private final Map<String, Order> orders = latest();
@@ -87,14 +87,14 @@ final class Narration {
         boolean foreign = record.isFromOtherSender();
         boolean repeated = !foreign && record.id() != null && !eventIds.add(record.id());
         String remark = foreign ? "(from another sender) " : repeated ? "(repeated, changes nothing) " : "";
-        String text = remark + Timeline.fields(event);
+        String text = remark + EventText.fields(event);
         String orderId = field(event, "orderId");
         if (orderId.isEmpty() || record.topic().startsWith("ops.")) {
             line(field(event, "outTradeNo"), "", record, text);
             return;
         }
         Order order = orders.computeIfAbsent(orderId, id -> new Order(name(event, id), record.time()));
-        line(order.name, offset(Duration.between(order.began, record.time())), record, text);
+        line(order.name, EventText.offset(Duration.between(order.began, record.time())), record, text);
         if (remark.isEmpty()) {
             track(order, event, now);
         }
@@ -194,14 +194,10 @@ final class Narration {
     }
 
     private void line(String name, String offset, Tail.Seen record, String text) {
-        String shown = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
+        String shown = EventText.shorten(text);
         out.println(
                 Terminal.plain("%-7s %9s  %-23s %-17s %s".formatted(name, offset, record.topic(), record.type(), shown))
                         .stripTrailing());
-    }
-
-    private static String offset(Duration time) {
-        return time.toSeconds() < 10 ? "+" + Math.max(0, time.toMillis()) + " ms" : "+" + time.toSeconds() + " s";
     }
 
     /** As in the console: the reference, the number, or the end of the id. */

@@ -1,51 +1,24 @@
 package dev.paysaga.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paysaga.cli.events.JsonEvents;
+import dev.paysaga.cli.events.EventText;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
-import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.wire.ConfluentWire;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import org.apache.avro.specific.SpecificRecord;
 
 /** Consumes all topics, and prints the events of selected orders as soon as they are in Kafka. */
 final class Timeline implements AutoCloseable {
 
     private static final int WIDTH = 120;
-
-    /** Fields that are not printed, because they repeat or explain nothing. */
-    private static final Set<String> NOT_SHOWN = Set.of(
-            "orderId",
-            "merchantId",
-            "currency",
-            "notifyUrl",
-            "outTradeNo",
-            "reference",
-            "providerAccountId",
-            "providerRef",
-            "payerBalance",
-            // The rest of PaymentBalanceChanged and RefundRequested: bookkeeping in minor units.
-            "taken",
-            "refunded",
-            "paidElsewhere",
-            "promised",
-            "unintended",
-            "pendingRefunds",
-            "refunds",
-            "mostReturned");
 
     private final PrintStream out;
     private final Tail tail;
@@ -119,7 +92,7 @@ final class Timeline implements AutoCloseable {
     private void print(Tail.Seen record) {
         String head = "    %+7d ms  %-23s %-21s "
                 .formatted(Duration.between(begin, record.time()).toMillis(), record.topic(), record.type());
-        String text = (record.event() == null ? "undecodable: " + record.problem() : fields(record.event()))
+        String text = (record.event() == null ? "undecodable: " + record.problem() : EventText.fields(record.event()))
                 + (repeated.contains(record) ? " (repeated, changes nothing)" : "");
         out.println(wrap(head, text));
     }
@@ -130,44 +103,6 @@ final class Timeline implements AutoCloseable {
                 .replaceAll("(.{1,%1$d})(?: +|$)|(.{%1$d})".formatted(WIDTH - head.length()), "$1$2\n")
                 .stripTrailing();
         return (head + lines.replace("\n", "\n" + " ".repeat(head.length()))).stripTrailing();
-    }
-
-    /** The fields of an event in one line: {@code amount 12.50 EUR, 2 × tea, reason OUT_OF_STOCK}. */
-    static String fields(SpecificRecord event) {
-        ObjectNode json = JsonEvents.write(event);
-        var text = new StringJoiner(", ");
-        json.properties().forEach(field -> {
-            JsonNode value = field.getValue();
-            if (NOT_SHOWN.contains(field.getKey()) || isEmpty(value) || "~auto".equals(value.textValue())) {
-                return;
-            }
-            if (field.getKey().endsWith("mount")) {
-                if (!json.has("currency")) {
-                    // Minor units alone would be misread.
-                    return;
-                }
-                text.add(field.getKey() + " "
-                        + Amounts.format(value.asLong(), json.get("currency").asText()));
-            } else if (value.has("method")) {
-                text.add("by " + value.get("method").asText());
-            } else if (value.isArray()) {
-                text.add(lines(value));
-            } else if (value.isValueNode()) {
-                text.add(field.getKey() + " " + value.asText());
-            }
-        });
-        return text.toString();
-    }
-
-    private static boolean isEmpty(JsonNode value) {
-        return value.isNull() || "".equals(value.textValue()) || (value.isContainerNode() && value.isEmpty());
-    }
-
-    private static String lines(JsonNode lines) {
-        var parts = new ArrayList<String>();
-        lines.forEach(line -> parts.add(
-                line.path("quantity").asText() + " × " + line.path("sku").asText()));
-        return String.join(" + ", parts);
     }
 
     @Override

@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -23,6 +25,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -35,7 +38,8 @@ public final class Tail implements AutoCloseable {
     private static final Duration LONG_POLL = Duration.ofSeconds(5);
 
     private final JsonEvents json = new JsonEvents(new PaymentSaga());
-    private final ConfluentWire wire;
+    private final @Nullable ConfluentWire wire;
+    private final byte @Nullable [] key;
     private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
 
     /**
@@ -45,10 +49,25 @@ public final class Tail implements AutoCloseable {
      * @throws IllegalArgumentException if a topic does not exist
      */
     public Tail(ConfluentWire wire, String bootstrapServers, Collection<String> topics, boolean fromBeginning) {
+        this(wire, Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers), topics, fromBeginning, null);
+    }
+
+    /**
+     * @param wire null without a schema registry
+     * @param connection settings of Kafka's client
+     * @param topics none stands for all but internal ones
+     * @param key of the records to read; null for all. Every partition is searched, because producers partition in different ways
+     */
+    Tail(@Nullable ConfluentWire wire,
+            Map<String, String> connection,
+            Collection<String> topics,
+            boolean fromBeginning,
+            @Nullable String key) {
         this.wire = wire;
-        Map<String, Object> settings = Map.of(
-                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                bootstrapServers,
+        this.key = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
+        var settings = new HashMap<String, Object>(connection);
+        settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
+        settings.putAll(Map.of(
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false,
                 // After Kafka has deleted records, continue with the remaining ones.
@@ -63,22 +82,27 @@ public final class Tail implements AutoCloseable {
                 ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 10_000,
                 ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
-                4 * RecordSizes.LARGEST);
+                4 * RecordSizes.LARGEST));
         this.consumer = BoundedPolls.of(
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()), settings);
-        Collection<String> present = consumer.listTopics().keySet();
+        Map<String, List<PartitionInfo>> present = consumer.listTopics();
+        List<String> visible = present.keySet().stream()
+                .filter(name -> !name.startsWith("_"))
+                .sorted()
+                .toList();
+        if (topics.isEmpty() && visible.isEmpty()) {
+            consumer.close();
+            throw new IllegalArgumentException("The broker has no topic that you may read.");
+        }
         for (String topic : topics) {
-            if (!present.contains(topic)) {
+            if (!present.containsKey(topic)) {
                 consumer.close();
-                throw new IllegalArgumentException("There is no topic " + topic + "; there are "
-                        + present.stream()
-                                .filter(name -> !name.startsWith("_"))
-                                .sorted()
-                                .toList() + ".");
+                throw new IllegalArgumentException("There is no topic " + topic + "; there are " + visible + ".");
             }
         }
-        List<TopicPartition> partitions = topics.stream()
-                .flatMap(topic -> consumer.partitionsFor(topic).stream())
+        List<TopicPartition> partitions = present.values().stream()
+                .flatMap(List::stream)
+                .filter(partition -> (topics.isEmpty() ? visible : topics).contains(partition.topic()))
                 .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                 .toList();
         consumer.assign(partitions);
@@ -116,6 +140,12 @@ public final class Tail implements AutoCloseable {
             @Nullable String problem,
             ConsumerRecord<byte[], byte[]> record) {
 
+        /** The id of the event that led to it; null if it names none. */
+        @Nullable
+        String causationId() {
+            return header(record, CloudEventHeaders.CAUSATION_ID);
+        }
+
         /** Whether it is in a service's topic, and that service did not send it. */
         public boolean isFromOtherSender() {
             return !new PaymentSaga().senderOf(topic).orElse(source).equals(source);
@@ -145,7 +175,11 @@ public final class Tail implements AutoCloseable {
     private List<Seen> decode(ConsumerRecords<byte[], byte[]> records) {
         var decoded = new ArrayList<Seen>();
         try {
-            records.forEach(record -> decoded.add(seen(record)));
+            for (var record : records) {
+                if (key == null || Arrays.equals(key, record.key())) {
+                    decoded.add(seen(record));
+                }
+            }
         } catch (RegistryUnavailable e) {
             records.partitions()
                     .forEach(partition -> consumer.seek(
@@ -197,6 +231,9 @@ public final class Tail implements AutoCloseable {
     private SpecificRecord decode(String topic, byte @Nullable [] value) {
         if (topic.equals(Topics.ORDER_REQUESTS) && value != null && value.length > 0 && value[0] != 0) {
             return json.read(topic, EventFile.decode(value, null, ""));
+        }
+        if (wire == null) {
+            throw new WrongEvent("there is no schema registry");
         }
         return wire.decode(value);
     }

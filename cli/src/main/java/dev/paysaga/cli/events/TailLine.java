@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON line that {@code tail} prints for a record, and that {@code publish} reads. */
 final class TailLine {
@@ -43,7 +44,8 @@ final class TailLine {
 
     private TailLine() {}
 
-    static ObjectNode of(Tail.Seen seen, RegisteredAvro avro) {
+    /** @param avro null without a schema registry */
+    static ObjectNode of(Tail.Seen seen, @Nullable RegisteredAvro avro) {
         ObjectNode line = JsonEvents.JSON.createObjectNode();
         line.put("time", seen.time().toString());
         line.put("topic", seen.topic());
@@ -66,13 +68,16 @@ final class TailLine {
         return line;
     }
 
-    private static void addValue(ObjectNode line, Tail.Seen seen, RegisteredAvro avro) {
+    private static void addValue(ObjectNode line, Tail.Seen seen, @Nullable RegisteredAvro avro) {
         byte[] value = seen.record().value();
         if (seen.event() != null && PaymentSaga.topics().contains(seen.topic())) {
             line.set("event", JsonEvents.write(seen.event()));
         } else if (value == null || value.length == 0) {
             throw new WrongEvent("a record without a value is no event");
         } else if (RegisteredAvro.isAvro(value)) {
+            if (avro == null) {
+                throw new WrongEvent("Avro needs --registry-url");
+            }
             RegisteredAvro.Decoded decoded = avro.decode(value);
             line.put("type", requireNonNullElse(seen.declaredType(), decoded.type()));
             line.put("schemaId", decoded.schemaId());

@@ -2,6 +2,7 @@ package dev.paysaga.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.events.EventText;
 import dev.paysaga.events.OrderPaid;
 import dev.paysaga.events.PayerBalance;
 import java.util.UUID;
@@ -22,7 +23,7 @@ final class TimelineTest {
                 .setPayerBalance(new PayerBalance(2_500L, 0L, 0L))
                 .build();
 
-        assertThat(Timeline.fields(paid).split(", ", -1))
+        assertThat(EventText.fields(paid).split(", ", -1))
                 .contains("amount 25.00 EUR")
                 .allMatch(field -> field.matches("\\w+ .+"));
     }

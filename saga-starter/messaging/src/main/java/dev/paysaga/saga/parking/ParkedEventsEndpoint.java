@@ -1,6 +1,10 @@
 package dev.paysaga.saga.parking;
 
+import dev.paysaga.saga.StorableText;
+import dev.paysaga.wire.CloudEventHeaders;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -10,7 +14,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
-/** Lists, redrives and skips parked events through Spring Boot's actuator. It is off until the application grants access. */
+/** Lists, shows, redrives and skips parked events through Spring Boot's actuator. It is off until the application grants access. */
 @Endpoint(id = "parkedevents", defaultAccess = Access.NONE)
 public final class ParkedEventsEndpoint {
     private static final int LISTED = 100;
@@ -24,7 +28,15 @@ public final class ParkedEventsEndpoint {
 
     /** @param behind how many later events of its key are waiting */
     public record Entry(
-            UUID id, String topic, String key, @Nullable String type, String reason, long behind) {}
+            UUID id, String topic, String key, @Nullable String type, String reason, long behind, @Nullable Instant parkedAt) {}
+
+    /**
+     * @param time of the event ({@code ce_time}); null if its producer sent none
+     * @param payload as text, or as {@code base64:…} if it is none, like Avro
+     */
+    public record Details(
+            UUID id, String topic, String key, @Nullable String type, String reason, ParkedEvent.Status status, long behind, @Nullable String time,
+            @Nullable Instant parkedAt, Map<String, String> headers, String payload) {}
 
     /** @param stopped the event that failed now, if any */
     public record Result(
@@ -38,6 +50,15 @@ public final class ParkedEventsEndpoint {
         return events.list(ParkedEvent.Status.PARKED, null, LISTED).stream()
                 .map(this::entry)
                 .toList();
+    }
+
+    /** Null, which HTTP reports as 404, if there is no such event. */
+    @ReadOperation
+    public @Nullable Details read(@Selector UUID id) {
+        return events.find(id)
+                .map(event -> new Details(event.id(), event.topic(), event.key(), event.eventType(), event.reason(), event.status(),
+                        events.behind(event), event.headers().get(CloudEventHeaders.TIME), event.parkedAt(), event.headers(), StorableText.lossless(event.payload())))
+                .orElse(null);
     }
 
     @WriteOperation
@@ -62,6 +83,6 @@ public final class ParkedEventsEndpoint {
 
     private Entry entry(ParkedEvent event) {
         return new Entry(
-                event.id(), event.topic(), event.key(), event.eventType(), event.reason(), events.behind(event));
+                event.id(), event.topic(), event.key(), event.eventType(), event.reason(), events.behind(event), event.parkedAt());
     }
 }

@@ -111,6 +111,8 @@ final class HandlerFailuresIT {
         awaitHandled("after " + key);
         assertThat(awaitParked(key).reason()).contains("operator", "refused");
         assertThat(MAIL.actuator("GET", "stalledevents").body()).isEqualTo("[]");
+        assertThat(MAIL.actuator("GET", "parkedevents/" + id).body())
+                .containsPattern("\"time\":\"20.*\"parkedAt\":\"20.*\"payload\":\"\\{.*" + key);
         assertThat(MAIL.actuator("POST", "parkedevents/" + id).body()).contains("STILL_PARKED", "refused");
         mailroom.faults.clear();
         assertThat(MAIL.actuator("POST", "parkedevents/" + id).body()).contains("DONE");
@@ -148,7 +150,7 @@ final class HandlerFailuresIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POST parkedevents", "DELETE parkedevents", "POST stalledevents"})
+    @ValueSource(strings = {"GET parkedevents", "POST parkedevents", "DELETE parkedevents", "POST stalledevents"})
     void an_unknown_id_gets_404(String request) throws Exception {
         String[] parts = request.split(" ", 2);
 
