@@ -58,7 +58,8 @@ public final class Tail implements AutoCloseable {
      * @param topics none stands for all but internal ones
      * @param key of the records to read; null for all. Every partition is searched, because producers partition in different ways
      */
-    Tail(@Nullable ConfluentWire wire,
+    Tail(
+            @Nullable ConfluentWire wire,
             Map<String, String> connection,
             Collection<String> topics,
             boolean fromBeginning,

@@ -32,5 +32,8 @@ public final class CloudEventHeaders {
     /** The id of the event or aggregate that led to this event. */
     public static final String CAUSATION_ID = "paysaga_causation_id";
 
+    /** The id under which the publisher's inbox knows the cause. Only Avro events have it, and only if it is not their causation id. */
+    public static final String INBOX_CAUSE = "paysaga_inbox_cause";
+
     private CloudEventHeaders() {}
 }

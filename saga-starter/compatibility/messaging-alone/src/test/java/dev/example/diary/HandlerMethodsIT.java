@@ -187,6 +187,21 @@ final class HandlerMethodsIT {
                 .containsExactlyInAnyOrder(2, 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"01a2de6c-41cc-8742-9ead-2d9e61e6deab", "booking \"7\""})
+    void the_causation_id_is_the_id_that_the_producer_gave_the_cause(String id) {
+        var cause = word(page, "a");
+        cause.headers().add("ce_id", id.getBytes(UTF_8));
+
+        process(List.of(cause));
+
+        assertThat(observer.queryForList(
+                        "select headers ->> 'paysaga_causation_id' from outbox where aggregate_id = ?",
+                        String.class,
+                        page))
+                .containsExactly(id);
+    }
+
     @Test
     void a_parked_event_without_a_key_is_not_attempted_again_with_its_poll() {
         var keyless = word("", page);

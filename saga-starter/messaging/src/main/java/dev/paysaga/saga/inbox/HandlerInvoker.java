@@ -2,6 +2,7 @@ package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.outbox.EventPublisher;
 import dev.paysaga.saga.outbox.internal.ContextHeaders;
+import dev.paysaga.wire.CloudEventHeaders;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.util.Objects;
@@ -78,6 +79,7 @@ final class HandlerInvoker {
                         jdbc.execute((ConnectionCallback<Connection>) DataSourceUtils::getTargetConnection);
                 publisher.causedBy(
                         event.id(),
+                        event.headers().get(CloudEventHeaders.ID),
                         event.traceparent(),
                         () -> slow.invoke(method, event, connection, () -> method.invoke(beans, event)));
                 Assert.state(!status.isRollbackOnly(), "it returned, but its transaction is marked rollback-only");

@@ -4,7 +4,9 @@ import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.OutboxRows.Encoded;
 import dev.paysaga.saga.outbox.OutboxRows.Row;
 import dev.paysaga.saga.outbox.internal.ContextHeaders;
+import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.EventCatalog;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -34,6 +36,10 @@ import org.springframework.util.Assert;
  * pending JPA changes are flushed first.
  */
 public final class EventPublisher {
+
+    /** A longer id could make the events that answer it too large. */
+    private static final int LONGEST_CAUSATION_ID = 200;
+
     private final Function<SpecificRecord, Encoded> avro;
     private final BiConsumer<Origin, Encoded> destination;
     private final Predicate<String> declared;
@@ -47,7 +53,22 @@ public final class EventPublisher {
     /** The name of the class that was published first, by topic and type. */
     private final Map<List<String>, String> classes = new ConcurrentHashMap<>();
 
-    record Origin(UUID cause, @Nullable String traceparent, AtomicInteger published) {}
+    /**
+     * @param cause what the ids of the events derive from
+     * @param causationId the id that its producer gave the cause
+     */
+    record Origin(UUID cause, String causationId, @Nullable String traceparent, AtomicInteger published) {
+
+        /** Recovery finds the cause of an Avro event by the id that the inbox has for it. */
+        Encoded named(Encoded event) {
+            var headers = new HashMap<>(ContextHeaders.toSend());
+            headers.put(CloudEventHeaders.CAUSATION_ID, causationId);
+            if (event.source() instanceof SpecificRecord && !causationId.equals(cause.toString())) {
+                headers.put(CloudEventHeaders.INBOX_CAUSE, cause.toString());
+            }
+            return event.with(headers);
+        }
+    }
 
     EventPublisher(Outbox outbox, List<String> topics, PlatformTransactionManager transactions) {
         this(outbox::encode, outbox::append, topics::contains, outbox::prepare, transactions);
@@ -121,8 +142,9 @@ public final class EventPublisher {
 
     /** For deadlines: checks and encodes an event like {@code publish}, but does not publish it. */
     public PreparedEvent prepare(String topic, Object key, Record event) {
-        Encoded encoded = encode(topic, key, event).with(ContextHeaders.toSend());
-        Row row = later.apply(origin(), encoded);
+        Origin origin = origin();
+        Encoded encoded = origin.named(encode(topic, key, event));
+        Row row = later.apply(origin, encoded);
         return new PreparedEvent(
                 row.id(), encoded.type(), encoded.payload(), row.headers(), event, ContextHeaders.current());
     }
@@ -156,8 +178,16 @@ public final class EventPublisher {
      * @param cause an id of {@link EventIds}
      */
     public void causedBy(UUID cause, @Nullable String traceparent, Runnable work) {
+        causedBy(cause, null, traceparent, work);
+    }
+
+    /** @param eventId the {@code ce_id} of the event that is the cause; null if it has none */
+    public void causedBy(UUID cause, @Nullable String eventId, @Nullable String traceparent, Runnable work) {
+        String causationId = eventId == null || eventId.isBlank() || eventId.length() > LONGEST_CAUSATION_ID
+                ? cause.toString()
+                : eventId;
         Origin outer = handled.get();
-        var origin = new Origin(cause, traceparent, new AtomicInteger());
+        var origin = new Origin(cause, causationId, traceparent, new AtomicInteger());
         handled.set(origin);
         try {
             work.run();
@@ -192,9 +222,11 @@ public final class EventPublisher {
 
     private Origin origin() {
         Origin current = handled.get();
-        return current != null
-                ? current
-                : new Origin(EventIds.next(System.currentTimeMillis()), null, new AtomicInteger());
+        if (current != null) {
+            return current;
+        }
+        UUID cause = EventIds.next(System.currentTimeMillis());
+        return new Origin(cause, cause.toString(), null, new AtomicInteger());
     }
 
     private void requireTransaction() {
@@ -208,7 +240,7 @@ public final class EventPublisher {
 
     private void append(Encoded plain) {
         Origin origin = origin();
-        Encoded event = plain.with(ContextHeaders.toSend());
+        Encoded event = origin.named(plain);
         if (transaction == null) {
             destination.accept(origin, event);
             return;

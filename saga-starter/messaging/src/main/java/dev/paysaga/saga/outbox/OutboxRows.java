@@ -41,9 +41,6 @@ record OutboxRows(
 
         /** With further headers. Those of its route take precedence. */
         Encoded with(Map<String, String> headers) {
-            if (headers.isEmpty()) {
-                return this;
-            }
             var all = new HashMap<>(headers);
             all.putAll(route.headers());
             return new Encoded(
@@ -62,7 +59,7 @@ record OutboxRows(
 
         String headers() {
             Map<String, String> headers = new HashMap<>(event.route().headers());
-            headers.put(CloudEventHeaders.CAUSATION_ID, cause.toString());
+            headers.putIfAbsent(CloudEventHeaders.CAUSATION_ID, cause.toString());
             if (traceparent != null) {
                 headers.put(CloudEventHeaders.TRACEPARENT, traceparent);
             }

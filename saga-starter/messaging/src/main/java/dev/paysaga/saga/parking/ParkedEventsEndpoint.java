@@ -28,15 +28,30 @@ public final class ParkedEventsEndpoint {
 
     /** @param behind how many later events of its key are waiting */
     public record Entry(
-            UUID id, String topic, String key, @Nullable String type, String reason, long behind, @Nullable Instant parkedAt) {}
+            UUID id,
+            String topic,
+            String key,
+            @Nullable String type,
+            String reason,
+            long behind,
+            @Nullable Instant parkedAt) {}
 
     /**
      * @param time of the event ({@code ce_time}); null if its producer sent none
      * @param payload as text, or as {@code base64:…} if it is none, like Avro
      */
     public record Details(
-            UUID id, String topic, String key, @Nullable String type, String reason, ParkedEvent.Status status, long behind, @Nullable String time,
-            @Nullable Instant parkedAt, Map<String, String> headers, String payload) {}
+            UUID id,
+            String topic,
+            String key,
+            @Nullable String type,
+            String reason,
+            ParkedEvent.Status status,
+            long behind,
+            @Nullable String time,
+            @Nullable Instant parkedAt,
+            Map<String, String> headers,
+            String payload) {}
 
     /** @param stopped the event that failed now, if any */
     public record Result(
@@ -56,8 +71,18 @@ public final class ParkedEventsEndpoint {
     @ReadOperation
     public @Nullable Details read(@Selector UUID id) {
         return events.find(id)
-                .map(event -> new Details(event.id(), event.topic(), event.key(), event.eventType(), event.reason(), event.status(),
-                        events.behind(event), event.headers().get(CloudEventHeaders.TIME), event.parkedAt(), event.headers(), StorableText.lossless(event.payload())))
+                .map(event -> new Details(
+                        event.id(),
+                        event.topic(),
+                        event.key(),
+                        event.eventType(),
+                        event.reason(),
+                        event.status(),
+                        events.behind(event),
+                        event.headers().get(CloudEventHeaders.TIME),
+                        event.parkedAt(),
+                        event.headers(),
+                        StorableText.lossless(event.payload())))
                 .orElse(null);
     }
 
@@ -83,6 +108,12 @@ public final class ParkedEventsEndpoint {
 
     private Entry entry(ParkedEvent event) {
         return new Entry(
-                event.id(), event.topic(), event.key(), event.eventType(), event.reason(), events.behind(event), event.parkedAt());
+                event.id(),
+                event.topic(),
+                event.key(),
+                event.eventType(),
+                event.reason(),
+                events.behind(event),
+                event.parkedAt());
     }
 }

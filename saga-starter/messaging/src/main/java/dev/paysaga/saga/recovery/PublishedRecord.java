@@ -23,13 +23,20 @@ record PublishedRecord(UUID id, UUID cause, Instant at, ConsumerRecord<byte[], b
         }
         try {
             UUID id = UUID.fromString(header(record, CloudEventHeaders.ID));
-            String cause = header(record, CloudEventHeaders.CAUSATION_ID);
             return Optional.of(new PublishedRecord(
-                    id,
-                    cause.isEmpty() ? id : UUID.fromString(cause),
-                    Instant.parse(header(record, CloudEventHeaders.TIME)),
-                    record));
+                    id, cause(record).orElse(id), Instant.parse(header(record, CloudEventHeaders.TIME)), record));
         } catch (IllegalArgumentException | DateTimeException notOurs) {
+            return Optional.empty();
+        }
+    }
+
+    /** The causation id of a JSON event may be any text. */
+    private static Optional<UUID> cause(ConsumerRecord<byte[], byte[]> record) {
+        String inInbox = header(record, CloudEventHeaders.INBOX_CAUSE);
+        try {
+            return Optional.of(
+                    UUID.fromString(inInbox.isEmpty() ? header(record, CloudEventHeaders.CAUSATION_ID) : inInbox));
+        } catch (IllegalArgumentException noUuid) {
             return Optional.empty();
         }
     }
