@@ -25,7 +25,9 @@ class OperationsIT extends OperationsContract {
         super(
                 List.of("notifications", "work_orders"),
                 Set.of("StockRejected", "PaymentDeclined", "RefundCompleted"),
-                List.of("ops.events EventParked", "ops.events WorkOrderOpened"));
+                // Its impossible event is unreadable, so the work order is about a cause, which other services do not
+                // know.
+                List.of("ops.events EventParked"));
     }
 
     @DynamicPropertySource

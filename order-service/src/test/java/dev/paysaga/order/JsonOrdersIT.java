@@ -11,7 +11,6 @@ import dev.paysaga.saga.inbox.InboxProcessor;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testtools.api.Mutations;
 import dev.paysaga.wire.ConfluentWire;
-import dev.paysaga.wire.UndecodableEvent;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -54,9 +53,12 @@ class JsonOrdersIT extends OrderTestBase {
             assertThat(threads.getCurrentThreadAllocatedBytes() - before)
                     .as("round %d", round)
                     .isLessThan(32 << 20);
-            assertThat(refusal == null || refusal instanceof UndecodableEvent)
-                    .as("round %d: %s", round, refusal)
-                    .isTrue();
+            if (refusal != null) {
+                assertThat(refusal)
+                        .as("round %d", round)
+                        .isExactlyInstanceOf(IllegalArgumentException.class)
+                        .hasMessageStartingWith("neither Avro nor a JSON order: ");
+            }
         }
     }
 

@@ -135,10 +135,11 @@ class SharesIT extends InvoiceTestBase {
     @Test
     void the_migration_finds_a_payment_for_which_release_0_6_0_requested_no_check() throws IOException {
         order("A-1", 6000, false);
-        assign(suspend(List.of("6000 A-1")).getFirst(), "first");
+        assign(suspend(List.of("2000 A-1")).getFirst(), "first");
         assertThat(reports("A-1")).isEmpty();
         order("A-1", 6000, true);
         jdbc.sql("delete from invoice_checks").update();
+        assertThat(reports("A-1")).isEmpty();
 
         jdbc.sql(new ClassPathResource("db/migration/V154__check_all_invoices.sql").getContentAsString(UTF_8))
                 .update();

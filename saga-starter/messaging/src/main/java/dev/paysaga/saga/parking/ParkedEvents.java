@@ -203,8 +203,7 @@ public final class ParkedEvents {
     }
 
     private Release release(UUID id, Function<UUID, Release> ofHead) {
-        return limited(() -> find(id).or(() -> lot.table().findByEventId(id))
-                .map(event -> switch (event.status()) {
+        return limited(() -> find(id).map(event -> switch (event.status()) {
                     case PARKED -> ofHead.apply(event.id());
                     case QUEUED -> new Release(Outcome.NOT_FIRST, 0, null);
                     case REDRIVEN, SKIPPED -> new Release(Outcome.CLOSED_BEFORE, 0, null);
@@ -242,9 +241,9 @@ public final class ParkedEvents {
         return redrive.continueHeld();
     }
 
-    /** The parked event with this id. */
+    /** The parked event that is listed with this id, or whose producer gave it this id. */
     public Optional<ParkedEvent> find(UUID id) {
-        return lot.table().find(id);
+        return lot.table().find(id).or(() -> lot.table().findByEventId(id));
     }
 
     /**
