@@ -87,7 +87,11 @@ public final class TextFile {
         if (!isValid(charset)) {
             throw wrongCharset(invalidLine(charset), "the text is not " + charset);
         }
-        if (charset.equals(stated) && !stated.name().startsWith("UTF-") && isValid(UTF_8) && !isValid(US_ASCII)) {
+        if (charset.equals(stated)
+                && !stated.name().startsWith("UTF-")
+                && !isValid(US_ASCII)
+                && isValid(UTF_8)
+                && showsUtf8()) {
             throw wrongCharset(invalidLine(US_ASCII), "the text is valid UTF-8, but the stated charset is " + stated);
         }
     }
@@ -107,6 +111,22 @@ public final class TextFile {
             IOUtils.consume(text);
             return true;
         } catch (CharacterCodingException invalid) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether valid UTF-8 has a character that only UTF-8 explains. Two capitals of a code page can be valid by chance, as in the Polish
+     * SPÓŁKA. They then give a character of another script right after a Latin capital, which no real text has.
+     */
+    private boolean showsUtf8() throws IOException {
+        try (var text = new BufferedReader(new InputStreamReader(withoutMark(), UTF_8))) {
+            for (int previous = 0, next; (next = text.read()) >= 0; previous = next) {
+                boolean byChance = previous >= 'A' && previous <= 'Z' && next >= 0x340 && next <= 0x7FF;
+                if (next >= 0x80 && !byChance) {
+                    return true;
+                }
+            }
             return false;
         }
     }

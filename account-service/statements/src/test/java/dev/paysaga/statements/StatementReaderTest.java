@@ -188,6 +188,9 @@ class StatementReaderTest {
             Müller | windows-1252 |              | line 4: the text is not UTF-8
             Müller | IBM850       | windows-1252 | line 4: the text is not windows-1252
             Müller | UTF-8        | windows-1252 | line 4: the text is valid UTF-8, but the stated charset is windows-1252
+            RÓŻA   | UTF-8        | windows-1250 | line 4: the text is valid UTF-8, but the stated charset is windows-1250
+            AKTAŞ  | UTF-8        | windows-1252 | line 4: the text is valid UTF-8, but the stated charset is windows-1252
+            ОЛЕГ   | UTF-8        | windows-1252 | line 4: the text is valid UTF-8, but the stated charset is windows-1252
             Müller | UTF-16LE     |              | line 1: the text looks like UTF-16 without a byte order mark
             Miller | UTF-16BE     | windows-1252 | line 1: the text looks like UTF-16 without a byte order mark
             """)
@@ -201,6 +204,8 @@ class StatementReaderTest {
     @CsvSource({
         "Müller, IBM850, IBM850",
         "Łódź, windows-1250, windows-1250",
+        "ABC SPÓŁKA Z O.O., windows-1250, windows-1250",
+        "VÝŠE, windows-1250, windows-1250",
         "Miller, UTF-8, windows-1252",
         "\uD83D\uDC00 \uFFFD, UTF-8,"
     })
