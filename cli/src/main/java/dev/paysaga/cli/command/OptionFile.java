@@ -12,7 +12,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** A small text file that an option names. */
 public final class OptionFile {
@@ -38,23 +41,28 @@ public final class OptionFile {
 
     /**
      * Replaces each {@code @FILE} with the words of that file, by picocli's rules: quotes join words, {@code #} begins a comment, and
-     * {@code @@} stands for {@code @}. An argument that names no file stays.
+     * {@code @@} stands for {@code @}. A file can name others. An argument that names no file stays.
      */
     public static List<String> expand(List<String> arguments) {
         var words = new ArrayList<String>();
-        for (String argument : arguments) {
-            if (argument.startsWith("@@")) {
-                words.add(argument.substring(1));
-            } else if (argument.startsWith("@") && new File(argument.substring(1)).exists()) {
-                addWords(read(argument, Path.of(argument.substring(1))), words);
-            } else {
-                words.add(argument);
-            }
-        }
+        arguments.forEach(argument -> expand(argument, words, new HashSet<>()));
         return words;
     }
 
-    private static void addWords(String text, List<String> words) {
+    private static void expand(String argument, List<String> words, Set<String> visited) {
+        if (argument.startsWith("@@")) {
+            words.add(argument.substring(1));
+        } else if (argument.length() > 1 && argument.startsWith("@") && new File(argument.substring(1)).exists()) {
+            Path file = Path.of(argument.substring(1));
+            if (visited.add(file.toAbsolutePath().toString())) {
+                forEachWord(read(argument, file), word -> expand(word, words, visited));
+            }
+        } else {
+            words.add(argument);
+        }
+    }
+
+    private static void forEachWord(String text, Consumer<String> action) {
         var tokens = new StreamTokenizer(new StringReader(text));
         tokens.resetSyntax();
         tokens.wordChars(' ' + 1, 255);
@@ -64,7 +72,7 @@ public final class OptionFile {
         tokens.commentChar('#');
         try {
             while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
-                words.add(tokens.sval);
+                action.accept(tokens.sval);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
