@@ -25,7 +25,7 @@ public final class Refusals {
 
     public static Problem problem(StatementException unreadable) {
         String advice = unreadable.reason() == StatementException.Reason.WRONG_CHARSET
-                ? ". Set the source's charset to that of its files, such as windows-1252 or UTF-8."
+                ? ". Set the source's charset to that of its files" + StatementException.CHARSET_EXAMPLES
                 : "";
         return Problem.of(
                 HttpStatus.UNPROCESSABLE_CONTENT, unreadable.reason().code(), unreadable.getMessage() + advice);

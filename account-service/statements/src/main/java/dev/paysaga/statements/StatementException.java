@@ -5,6 +5,10 @@ import java.util.Locale;
 /** A refused file or mapping. The message names reason, position and cause. It can quote the file, so do not log it. */
 public final class StatementException extends RuntimeException {
 
+    /** Ends the advice for a wrong charset. Most bytes are valid in every code page, so only a person can notice a wrong one. */
+    public static final String CHARSET_EXAMPLES =
+            ", such as windows-1252 (Western Europe), windows-1250 (Central Europe) or UTF-8. Then check the names, because a wrong charset can garble them.";
+
     private static final long serialVersionUID = 1;
 
     public enum Reason {

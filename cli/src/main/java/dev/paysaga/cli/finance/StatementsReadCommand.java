@@ -102,7 +102,7 @@ final class StatementsReadCommand extends PaysagaCommand {
         } catch (StatementException e) {
             String hint = switch (e.reason()) {
                 case MAPPING_NEEDED -> ". Pass --mapping or create " + beside + "; see docs/finance/statements.md.";
-                case WRONG_CHARSET -> ". Name the file's charset with --charset, such as windows-1252 or UTF-8.";
+                case WRONG_CHARSET -> ". Name the file's charset with --charset" + StatementException.CHARSET_EXAMPLES;
                 default -> "";
             };
             throw new StackFailure(file + ": " + e.getMessage() + hint, e);

@@ -84,7 +84,7 @@ class StatementsReadCommandTest {
         Files.writeString(file, blocks.get(0).replace("Top-up", "Köln"), StandardCharsets.ISO_8859_1);
 
         assertThat(run(file.toString())).isOne();
-        assertThat(errors.toString()).contains("wrong-charset: line 2", "--charset");
+        assertThat(errors.toString()).contains("wrong-charset: line 2", "--charset", "windows-1250", "check the names");
         assertThat(run(file.toString(), "--charset", "windows-1252")).isZero();
         assertThat(output()).contains("Köln DEP-1001");
     }
