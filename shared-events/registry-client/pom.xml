@@ -13,6 +13,8 @@
     <properties>
         <!-- A second build would otherwise shade the shaded jar. -->
         <maven.jar.forceCreation>true</maven.jar.forceCreation>
+        <!-- Without JUnit here, -Dtest=NAME would fail on the tags of the parent. -->
+        <maven.test.skip>true</maven.test.skip>
     </properties>
 
     <dependencies>
