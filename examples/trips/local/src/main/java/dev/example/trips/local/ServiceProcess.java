@@ -43,6 +43,8 @@ final class ServiceProcess {
                 application.getName(),
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
+                // Serves /readyz on that port, even if the actuator has its own.
+                "--management.endpoint.health.probes.add-additional-paths=true",
                 "--spring.datasource.url=" + database.url(),
                 "--spring.datasource.username=" + database.username(),
                 "--saga.relay.username=" + database.relayUsername(),
@@ -84,7 +86,7 @@ final class ServiceProcess {
                     .failFast("The service has ended. See " + service.log.toAbsolutePath(), () -> !service.isAlive())
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> service.url
-                            .resolve("/actuator/health/readiness")
+                            .resolve("/readyz")
                             .toURL()
                             .openStream()
                             .close());

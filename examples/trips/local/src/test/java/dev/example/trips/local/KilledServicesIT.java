@@ -52,7 +52,11 @@ final class KilledServicesIT {
                 var second = new ServerSocket(0);
                 var third = new ServerSocket(0)) {
             trip = new ServiceProcess(TripApplication.class, first.getLocalPort(), "--saga.idempotency.lease=10s");
-            hotel = new ServiceProcess(HotelApplication.class, second.getLocalPort());
+            hotel = new ServiceProcess(
+                    HotelApplication.class,
+                    second.getLocalPort(),
+                    "--management.server.port=0",
+                    "--management.server.address=127.0.0.1");
             car = new ServiceProcess(CarApplication.class, third.getLocalPort());
         }
     }
