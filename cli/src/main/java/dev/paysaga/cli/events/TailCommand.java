@@ -118,7 +118,7 @@ public final class TailCommand extends PaysagaCommand {
                 printStored(tail, timeline);
             }
         } else if (!found) {
-            note("No event has the key " + key + ". The key of an order is its id.");
+            note("No event has the key " + key + ". A key is usually an id, such as that of an order.");
             return 1;
         }
         return 0;

@@ -30,11 +30,14 @@ record KeyScopes(KeyOwner byDefault, @Nullable KeyOwner declared, Predicate<Http
         if (isPublic.test(request)) {
             return SHARED;
         }
+        String cause = declared == null
+                ? "this request has no authenticated user. Sign in first."
+                        + " If the application identifies callers in another way, it needs a KeyOwner bean."
+                : "the application's KeyOwner bean found none in this request. Sign in, or send what identifies you.";
         throw Problem.of(
                 HttpStatus.BAD_REQUEST,
                 "idempotency-key-without-owner",
-                "An Idempotency-Key belongs to its caller, and this request has no authenticated user. Sign in first."
-                        + " If the application identifies callers in another way, it needs a KeyOwner bean."
+                "An Idempotency-Key belongs to its caller, and " + cause
                         + " If this route is public, list it in saga.idempotency.public-paths.");
     }
 
