@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testtools.api.ApiContract;
 import dev.paysaga.testtools.api.HostileClient;
+import dev.paysaga.testtools.api.OddBodies;
 import java.net.URI;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -46,6 +47,11 @@ class AccountApiContractIT extends AccountTestBase {
     @AfterEach
     void close_client() {
         hostile.close();
+    }
+
+    @Test
+    void odd_text_in_any_field_causes_no_server_error_and_takes_little_memory() throws Exception {
+        assertThat(OddBodies.send(URI.create("http://127.0.0.1:" + port))).isPositive();
     }
 
     @Test

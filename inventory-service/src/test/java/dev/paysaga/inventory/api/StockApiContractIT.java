@@ -7,6 +7,7 @@ import dev.paysaga.inventory.InventoryTestBase;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testtools.api.ApiContract;
 import dev.paysaga.testtools.api.HostileClient;
+import dev.paysaga.testtools.api.OddBodies;
 import java.net.URI;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -46,6 +47,11 @@ class StockApiContractIT extends InventoryTestBase {
     @AfterEach
     void disconnect() {
         hostile.close();
+    }
+
+    @Test
+    void odd_text_in_any_field_causes_no_server_error_and_takes_little_memory() throws Exception {
+        assertThat(OddBodies.send(URI.create("http://127.0.0.1:" + port))).isPositive();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.paysaga.testkit.TestServers;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testtools.api.ApiContract;
 import dev.paysaga.testtools.api.HostileClient;
+import dev.paysaga.testtools.api.OddBodies;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -69,6 +70,11 @@ class ConsoleApiContractIT {
         recorders.forEach(MessageListenerContainer::stop);
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> reconciliations.latest().isPresent());
+    }
+
+    @Test
+    void odd_text_in_any_field_causes_no_server_error_and_takes_little_memory() throws Exception {
+        assertThat(OddBodies.send(URI.create("http://127.0.0.1:" + port))).isPositive();
     }
 
     @Test
