@@ -70,7 +70,8 @@ class RedriveIT extends LedgerServer {
 
         browser.submit(page, "value=\"SKIP_ALIKE\"", Map.of("type", "RefundRequested"));
 
-        assertThat(LEDGER.posts).singleElement().asString().contains(event + "/skip-alike");
+        assertThat(LEDGER.posts).hasSize(1);
+        assertThat(LEDGER.lastPostedPath).endsWith(event + "/skip-alike");
     }
 
     @Test
