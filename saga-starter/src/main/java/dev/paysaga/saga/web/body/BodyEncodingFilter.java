@@ -31,6 +31,9 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
 
     private static final Set<String> GZIP = Set.of("gzip", "x-gzip");
 
+    /** HTTP libraries add these labels by default. */
+    private static final Set<String> DEFAULT_LABELS = Set.of("UTF-8", "ISO-8859-1", "windows-1252");
+
     private static final String ADVICE = "; send UTF-8, or name the charset in Content-Type";
 
     private final int limit;
@@ -105,7 +108,6 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
         }
     }
 
-    /** Valid UTF-8 is read as UTF-8, even if another charset was named, because HTTP libraries add a default label. */
     private static byte[] inUtf8(byte[] body, @Nullable Charset named) {
         boolean marked = body.length > 1 && (body[0] == -1 && body[1] == -2 || body[0] == -2 && body[1] == -1);
         Charset charset = marked ? StandardCharsets.UTF_16 : Objects.requireNonNullElse(named, StandardCharsets.UTF_8);
@@ -114,6 +116,11 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
             throw new InvalidRequest("body", "looks like UTF-16 without a byte order mark" + ADVICE);
         }
         if (!wide && invalidLine(body, StandardCharsets.UTF_8) == 0) {
+            if (isAmbiguous(body, charset)) {
+                throw new InvalidRequest(
+                        "body",
+                        "is valid both as UTF-8 and as " + charset + "; send UTF-8, and name that in Content-Type");
+            }
             return body;
         }
         int line = invalidLine(body, charset);
@@ -121,6 +128,13 @@ public final class BodyEncodingFilter extends OncePerRequestFilter {
             throw new InvalidRequest("body", "is not " + charset + " in line " + line + ADVICE);
         }
         return new String(body, charset).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Text in a code page can be valid UTF-8 by chance, as "SPÓŁKA" in windows-1250 is. */
+    private static boolean isAmbiguous(byte[] utf8, Charset named) {
+        return !DEFAULT_LABELS.contains(named.name())
+                && invalidLine(utf8, StandardCharsets.US_ASCII) > 0
+                && invalidLine(utf8, named) == 0;
     }
 
     /** @return 0 if all bytes are valid */

@@ -71,14 +71,15 @@ final class RequestFormIT {
     @CsvSource({
         "ISO-8859-1, application/json, body is not UTF-8 in line 2",
         "IBM850, application/json; charset=windows-1252, body is not windows-1252 in line 2",
-        "UTF-16LE, application/json, body looks like UTF-16"
+        "UTF-16LE, application/json, body looks like UTF-16",
+        "UTF-8, application/json; charset=windows-1250, body is valid both as UTF-8 and as windows-1250"
     })
     void text_in_another_charset_than_the_label_is_refused(Charset written, String label, String message)
             throws Exception {
         HttpResponse<String> answer = post("{\n\"name\":\"Müsli\"}".getBytes(written), "Content-Type", label);
 
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains(message, "charset in Content-Type");
+        assertThat(answer.body()).contains(message, "in Content-Type");
     }
 
     @ParameterizedTest
