@@ -119,7 +119,7 @@ class ReleasedLibrariesIT {
         String output = asUser("--file", released + "/examples/bookshop/after", "verify", "-Dsuite=starter");
 
         assertThat(output)
-                .contains("bookshop-after " + Repository.version())
+                .containsPattern("Building Example: the bookshop .* " + Repository.version())
                 .containsPattern(passed("SaleEventsTest"))
                 .containsPattern(passed("KilledInMidFlowIT"));
     }

@@ -24,6 +24,9 @@ final class OperatingSystem {
     /** The unit of times in /proc/PID/stat: 1/100 s on every platform that Java runs on (USER_HZ). */
     private static final Duration TICK = Duration.ofMillis(10);
 
+    /** Only for a command that hangs: on a busy machine, unpacking a service can take a minute. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private OperatingSystem() {}
 
     static boolean isLinux() {
@@ -216,7 +219,7 @@ final class OperatingSystem {
         // An interrupted command must still send its signals: a process would stay suspended between STOP and KILL.
         boolean interrupted = Thread.interrupted();
         try {
-            Program result = Program.run(new ProcessExecutor(command), Duration.ofSeconds(10));
+            Program result = Program.run(new ProcessExecutor(command), TIMEOUT);
             return result.exitCode() == 0 ? Optional.of(result.output()) : Optional.empty();
         } catch (StackFailure e) {
             return Optional.empty();
