@@ -85,11 +85,8 @@ final class ServiceProcess {
             await().atMost(Duration.ofMinutes(3))
                     .failFast("The service has ended. See " + service.log.toAbsolutePath(), () -> !service.isAlive())
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .untilAsserted(() -> service.url
-                            .resolve("/readyz")
-                            .toURL()
-                            .openStream()
-                            .close());
+                    .untilAsserted(() ->
+                            service.url.resolve("/readyz").toURL().openStream().close());
         }
     }
 
