@@ -42,7 +42,7 @@ public final class HandlerThreads {
     /** Beyond so many, a hanging thread is not replaced. */
     private static final int MOST_HANGING = 100;
 
-    /** How often pauses are checked while any key has one. */
+    /** How often the turns are checked while any depends on the time. */
     private static final Duration TICK = Duration.ofMillis(25);
 
     private static final long NANOS_BETWEEN_LOGS = Duration.ofSeconds(5).toNanos();
@@ -72,7 +72,8 @@ public final class HandlerThreads {
     public HandlerThreads(Attempts attempts, int concurrency, Duration firstPause, Duration longestPause) {
         this.attempts = attempts;
         this.waiting = new WaitingEvents(CAPACITY_BYTES);
-        this.turns = new Turns(concurrency, firstPause, longestPause, System.nanoTime());
+        long now = System.nanoTime();
+        this.turns = new Turns(concurrency, Processors.available(now), firstPause, longestPause, now);
         timer.setKeepAliveTime(1, TimeUnit.MINUTES);
         timer.allowCoreThreadTimeOut(true);
     }

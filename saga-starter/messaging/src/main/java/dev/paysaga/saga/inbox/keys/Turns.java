@@ -32,6 +32,7 @@ final class Turns {
             Duration.ofSeconds(1).toNanos();
 
     private final int threads;
+    private final Processors processors;
     private final long firstPause;
     private final long longestPause;
     private final Contention contention;
@@ -87,8 +88,9 @@ final class Turns {
         }
     }
 
-    Turns(int threads, Duration firstPause, Duration longestPause, long now) {
+    Turns(int threads, Processors processors, Duration firstPause, Duration longestPause, long now) {
         this.threads = threads;
+        this.processors = processors;
         this.firstPause = firstPause.toNanos();
         this.longestPause = longestPause.toNanos();
         this.contention = new Contention(threads);
@@ -105,7 +107,7 @@ final class Turns {
     /** Returns the turn that begins now; null if none may. */
     @Nullable
     Turn next(long now) {
-        if (running.size() >= threads) {
+        if (running.size() >= threads || !processors.admit(computing(now), now)) {
             return null;
         }
         endPauses(now);
@@ -118,6 +120,12 @@ final class Turns {
             running.add(turn);
         }
         return turn;
+    }
+
+    private long computing(long now) {
+        return running.stream()
+                .filter(turn -> Processors.isComputing(now - turn.nanos))
+                .count();
     }
 
     /** Retries may be slow to fail, so they get at most half of the threads. */
@@ -237,7 +245,8 @@ final class Turns {
 
     /** Whether {@link #next} can give a turn later without any other change. */
     boolean dependOnTime() {
-        return !(paused.isEmpty() && retries.isEmpty() && contended.isEmpty());
+        boolean waitsForProcessors = running.size() < threads && !ready.isEmpty();
+        return waitsForProcessors || !(paused.isEmpty() && retries.isEmpty() && contended.isEmpty());
     }
 
     @Nullable

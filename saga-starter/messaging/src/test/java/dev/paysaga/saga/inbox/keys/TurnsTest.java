@@ -20,13 +20,42 @@ final class TurnsTest {
     private static final int THREADS = 7;
 
     private final WaitingEvents waiting = new WaitingEvents(Long.MAX_VALUE);
-    private final Turns turns = new Turns(THREADS, Duration.ofMillis(100), Duration.ofSeconds(5), 0);
+    private double load;
+    private final Turns turns =
+            new Turns(THREADS, new Processors(2, () -> load, 0), Duration.ofMillis(100), Duration.ofSeconds(5), 0);
     private long now;
     private long offset;
 
     @Test
     void as_many_keys_run_as_there_are_threads() {
         add("Sold", 20);
+
+        assertThat(begin()).hasSize(THREADS);
+    }
+
+    @Test
+    void on_busy_processors_further_keys_begin_only_when_the_first_ones_are_slow() {
+        load = 1;
+        pass(1_000);
+        add("Sold", 20);
+
+        assertThat(begin()).hasSize(3);
+        assertThat(turns.dependOnTime()).isTrue();
+        pass(25);
+        assertThat(begin()).hasSize(3);
+        pass(25);
+        assertThat(begin()).hasSize(1);
+    }
+
+    @Test
+    void all_threads_are_used_again_when_the_processors_have_time() {
+        load = 1;
+        pass(1_000);
+        add("Sold", 20);
+        begin().forEach(turn -> turns.finished(turn, now));
+
+        load = 0.5;
+        pass(250);
 
         assertThat(begin()).hasSize(THREADS);
     }
