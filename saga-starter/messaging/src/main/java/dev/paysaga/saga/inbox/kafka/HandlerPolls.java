@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -23,6 +24,9 @@ final class HandlerPolls implements PlacedContainers.BeforePoll {
 
     /** If the memory stays full for longer, the partitions are paused, and the consumer keeps its place in the group. */
     private static final Duration WAIT_FOR_ROOM = Duration.ofMillis(500);
+
+    /** A larger poll costs the broker and the consumer little more than a small one. */
+    private static final Duration PAUSE_IN_BACKLOG = Duration.ofMillis(25);
 
     /** Unchanged offsets are committed again, because Kafka may have lost them. */
     private static final Duration COMMIT_AGAIN = Duration.ofMinutes(1);
@@ -49,6 +53,9 @@ final class HandlerPolls implements PlacedContainers.BeforePoll {
 
     @Override
     public void run(Consumer<?, ?> consumer) {
+        if (threads.hasBacklog()) {
+            LockSupport.parkNanos(PAUSE_IN_BACKLOG.toNanos());
+        }
         boolean hasRoom = threads.awaitRoom(pausedForRoom.isEmpty() ? WAIT_FOR_ROOM : Duration.ZERO);
         if (System.nanoTime() - storedNanos.get() >= intervalNanos) {
             storedNanos.set(System.nanoTime());

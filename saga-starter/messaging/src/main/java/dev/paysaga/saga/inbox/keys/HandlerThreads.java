@@ -99,6 +99,11 @@ public final class HandlerThreads {
         });
     }
 
+    /** Whether the threads have so much to do that the next poll can wait. */
+    public synchronized boolean hasBacklog() {
+        return turns.hasBacklog();
+    }
+
     /** Returns where a consumer that stands at this position must read next. It must move there before its next poll. */
     public synchronized long nextOffset(TopicPartition partition, long position) {
         return waiting.nextOffset(partition, position);

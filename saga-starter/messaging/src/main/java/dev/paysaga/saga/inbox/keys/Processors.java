@@ -15,7 +15,7 @@ final class Processors {
     private static final long COMPUTING_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final long NANOS_BETWEEN_SAMPLES = Duration.ofMillis(250).toNanos();
-    private static final double BUSY = 0.85;
+    private static final double BUSY = 0.95;
 
     private final int count;
     private final DoubleSupplier load;

@@ -28,6 +28,8 @@ final class Turns {
     /** After so many conflicts in a row, they come from other replicas or requests, and further attempts get short pauses. */
     private static final int CONFLICTS_WITHOUT_PAUSE = 8;
 
+    private static final int BACKLOG_PER_THREAD = 50;
+
     private static final long NANOS_BETWEEN_PARKING_CHECKS =
             Duration.ofSeconds(1).toNanos();
 
@@ -241,6 +243,11 @@ final class Turns {
     /** Whether a thread is free, and an event of another key could use it. */
     boolean lacksKeys() {
         return running.size() < threads && ready.isEmpty() && contended.isEmpty();
+    }
+
+    /** Whether so many keys are ready that a new one would wait for a while. */
+    boolean hasBacklog() {
+        return ready.size() >= BACKLOG_PER_THREAD * threads;
     }
 
     /** Whether {@link #next} can give a turn later without any other change. */
