@@ -1,9 +1,10 @@
--- Each event checks the fence twice. A session cannot change its database, so its plans may keep this id instead of reading the catalog.
-create function saga_database() returns oid language sql immutable as $$
-    select oid from pg_database where datname = current_database()
+-- Each event checks the fence several times. A session never outlives its server process, and cannot change its database.
+-- So its plans may keep this value.
+create function saga_session_run() returns text language sql immutable as $$
+    select extract(epoch from pg_postmaster_start_time()) || '/' || oid from pg_database where datname = current_database()
 $$;
 
--- The same text as before. The planner puts this expression into its callers.
+-- The same text as before. Unlike ||, concat leaves the table's id in a plan, which is then made again if the table is replaced.
 create or replace function database_run() returns text language sql stable as $$
-    select concat_ws('/', extract(epoch from pg_postmaster_start_time()), saga_database(), 'recovery_fence'::regclass::oid)
+    select concat(saga_session_run(), '/', 'recovery_fence'::regclass::oid)
 $$;

@@ -15,13 +15,14 @@ record InboxTable(JdbcOperations jdbc, String consumer) {
 
     /**
      * Returns only the ids that were new. {@code require_recovered} raises an error until the service has checked that a restarted or
-     * restored database lacks none of its published events.
+     * restored database lacks none of its published events. Its call is slow, so the usual case is tested first.
      */
     private static final BatchStatement<InboxRecord> INSERT =
             new BatchStatement<InboxRecord>("""
             insert into inbox (consumer, event_id, topic)
             select ?, e.id, e.topic from {rows} e({columns})
-            where (select require_recovered(true))
+            where (select exists (select from recovery_fence where open_for = database_run() and compared_for = open_for)
+                          or require_recovered(true))
             on conflict do nothing
             returning event_id
             """).uuid("id", InboxRecord::id).text("topic", InboxRecord::topic);

@@ -22,12 +22,12 @@ import org.springframework.util.Assert;
  */
 public final class Outbox {
 
-    /** {@code require_recovered} raises an error while the service is still checking a restarted or restored database. */
+    /** {@code require_recovered} raises an error while the service is still checking a restarted or restored database. Its call is slow, so the usual case is tested first. */
     private static final BatchStatement<Row> INSERT = new BatchStatement<Row>("""
             insert into outbox ({columns})
             select id, aggregate_type, aggregate_id, event_type, topic, payload, headers::jsonb
             from {rows} as row ({columns})
-            where (select require_recovered(false))
+            where (select exists (select from recovery_fence where open_for = database_run()) or require_recovered(false))
             """)
             .uuid("id", Row::id)
             .text("aggregate_type", row -> row.event().route().aggregateType())

@@ -22,10 +22,6 @@ import org.springframework.jdbc.core.JdbcOperations;
 /** The table {@code lane_positions}: the offset up to which the database has the effects, for each partition of one lane. */
 record LanePositions(JdbcOperations jdbc, String lane) {
 
-    /** As {@code database_run()}, without its lookup in the catalog, which each event would pay for. */
-    private static final String RUN =
-            "(extract(epoch from pg_postmaster_start_time()) || '/' || 'lane_positions'::regclass::oid)";
-
     /** The partitions whose position is lower than confirmed, or was set or deleted since the lane was placed by it. */
     private static final String BEHIND = """
             select s.topic, s.partition, coalesce(p.next_offset, s.confirmed), coalesce(p.updated_at, now())
@@ -45,16 +41,16 @@ record LanePositions(JdbcOperations jdbc, String lane) {
                  as s (topic, partition, generation, confirmed, next, run)
             join lane_positions known on known.lane = ? and known.topic = s.topic and known.partition = s.partition
             where known.generation = s.generation and known.next_offset >= s.confirmed and known.next_offset < s.next
-                and (s.run is null or s.run = %s)
+                and (s.run is null or s.run = database_run())
             order by s.topic, s.partition
             on conflict (lane, topic, partition) do update
                 set next_offset = excluded.next_offset, updated_at = now()
                 where p.generation = excluded.generation and p.next_offset < excluded.next_offset
-            """.formatted(RUN);
+            """;
 
     private static final String RUN_UNLESS_BEHIND = """
-            select %s from lane_positions
-            where lane = ? and topic = ? and partition = ? and generation = ? and next_offset >= ?""".formatted(RUN);
+            select database_run() from lane_positions
+            where lane = ? and topic = ? and partition = ? and generation = ? and next_offset >= ?""";
 
     /** Compares and stores in one statement. */
     private static final String ADVANCE = "with stored as (" + STORE + ")\n" + BEHIND;
@@ -127,7 +123,7 @@ record LanePositions(JdbcOperations jdbc, String lane) {
                 trip);
         List<Step> ofRuns = steps.stream().filter(step -> step.run() != null).toList();
         Pending<List<String>> present =
-                ofRuns.isEmpty() ? List::of : trip.list((row, number) -> row.getString(1), "select " + RUN);
+                ofRuns.isEmpty() ? List::of : trip.list((row, number) -> row.getString(1), "select database_run()");
         trip.send();
         return ofRuns.stream()
                 .filter(step -> !present.get().contains(step.run()))
