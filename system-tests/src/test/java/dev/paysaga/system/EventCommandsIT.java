@@ -92,7 +92,14 @@ class EventCommandsIT {
 
         Await.until("the timeline has ended", 60, () -> timeline().contains("OrderPaid"));
         assertThat(timeline())
-                .containsSubsequence("OrderPlaced", "StockReserved", "OrderConfirmed", "PaymentCaptured", "OrderPaid")
+                .containsSubsequence(
+                        "OrderPlaced",
+                        "StockReserved",
+                        "PaymentAuthorized",
+                        "CaptureRequested",
+                        "PaymentCaptured",
+                        "OrderConfirmed",
+                        "OrderPaid")
                 .containsOnlyOnce("OrderPlaced")
                 .contains("amount 10.00 EUR");
         assertThat(SharedStack.PAYSAGA.succeed(
