@@ -179,9 +179,11 @@ final class ConcurrentKeysIT {
                 do $$ begin
                     with lost as (delete from sorted where key like '%-lost' returning event_id)
                     delete from inbox where event_id in (select event_id from lost);
-                    alter table lane_positions rename to replaced;
-                    create table lane_positions (like replaced including all);
-                    insert into lane_positions select * from replaced;
+                    alter table recovery_fence rename to replaced;
+                    create table recovery_fence (like replaced including all);
+                    insert into recovery_fence
+                    select id, regexp_replace(server, '[0-9]+$', 'recovery_fence'::regclass::oid::text), database_run(), database_run(), since
+                    from replaced;
                 end $$""");
         assertThat(cards(key + "-lost")).isEmpty();
         sorter.unreachable.clear();
