@@ -1,5 +1,5 @@
--- Wallets are suspended by merchant, which includes those that it opens again. Its withdrawals are confirmed first, so that it can
--- send the lost ones before orders spend that money. The recursion reads one index entry per merchant.
+-- Wallets are suspended by merchant, because it may open lost ones again, even its first. Its withdrawals are confirmed first, so that
+-- it can send the lost ones before orders spend that money. The recursion reads one index entry per merchant.
 create view suspendable (kind, id, name, details) as
 with recursive merchants (id) as (
     select min(merchant_id) from accounts
@@ -7,10 +7,10 @@ with recursive merchants (id) as (
     select (select min(merchant_id) from accounts where merchant_id > id) from merchants where id is not null)
 select spending, id, id,
        (select format('wallets: %s, blocked: %s, last change %s', count(*), count(*) filter (where status = 'BLOCKED'),
-                      max(updated_at)::timestamptz(0))
+                      coalesce(max(updated_at)::timestamptz(0)::text, 'never'))
         from accounts where merchant_id = id and kind = 'WALLET')
 from merchants, (values ('withdrawals'), ('wallet-payments')) as kinds (spending)
-where (select true from accounts where merchant_id = id and kind = 'WALLET' order by account_id limit 1)
+where id is not null
 union all
 select 'provider-account', provider_account_id::text, merchant_id || '/' || external_id,
        concat_ws(', ', provider, case when live then 'live' else 'test' end, 'id ' || provider_account_id)

@@ -593,6 +593,21 @@ class LostPaymentsIT extends CardTestBase {
     }
 
     @Test
+    void a_merchant_whose_first_wallet_may_be_lost_is_suspended_too() {
+        String other = "first-" + merchant;
+        post(
+                        TestTokens.token(other, "accounts:write"),
+                        "/v1/accounts",
+                        "{'accountId': 't', 'kind': 'MERCHANT', 'currency': 'EUR'}")
+                .expectStatus()
+                .isCreated();
+
+        restoreAndSuspend();
+
+        assertThat(suspendedMerchants().path("wallets").toString()).contains(other);
+    }
+
+    @Test
     void orders_in_flight_take_up_their_payments_without_a_work_order() {
         UUID open = started();
         UUID voided = started();
