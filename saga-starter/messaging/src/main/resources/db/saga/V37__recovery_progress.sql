@@ -67,3 +67,19 @@ begin
     from recovery_progress, recovery_fence;
     return 'The loss is accepted.';
 end $$;
+
+-- The standbys that neither commits nor events wait for, by their slots or else their application names; null if there is none.
+-- Patroni, for one, names each slot after its standby. A physical connection has no database, and a server's archive has no standby.
+create function saga_unprotected_standbys() returns text language sql stable as $$
+    select string_agg(coalesce(slot_name::text, r.application_name), ', ' order by slot_name, r.application_name)
+    from pg_replication_slots
+         full join pg_stat_replication r on r.pid = active_pid
+         left join pg_stat_activity a on a.pid = r.pid
+    where coalesce(slot_type = 'physical' and not temporary and slot_name <> 'paysaga_archive',
+                   a.datid is null and r.application_name <> 'pg_basebackup')
+      and not array[slot_name::text]
+              && regexp_split_to_array(lower(coalesce(current_setting('synchronized_standby_slots', true), '')), '[[:space:],"]+')
+      and not array[slot_name::text, translate(lower(r.application_name), '-.', '__')]
+              && regexp_split_to_array(translate(regexp_replace(
+                     lower(current_setting('synchronous_standby_names')), '^.*[(]', ''), '-.', '__'), '[[:space:],")]+')
+$$;

@@ -85,7 +85,7 @@ final class RestoreIT {
             assertThat(refused.text("detail")).contains("went back in time");
         });
         assertThat(paysaga.run("doctor").output())
-                .contains("Events do not wait for the standby of account-db (slot paysaga_standby)");
+                .contains("Events do not wait for the standby of account-db (paysaga_standby)");
     }
 
     @Test

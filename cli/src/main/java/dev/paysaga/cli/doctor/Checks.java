@@ -47,17 +47,6 @@ final class Checks {
             from pg_replication_slots where slot_name = 'paysaga_outbox'
             """;
 
-    /** The rule of the relay's metric paysaga.standby.unprotected. */
-    private static final String UNPROTECTED_STANDBYS = """
-            select string_agg(slot_name, ', ' order by slot_name)
-            from pg_replication_slots left join pg_stat_replication on pid = active_pid
-            where slot_type = 'physical' and not temporary and slot_name <> 'paysaga_archive'
-              and slot_name <> all (regexp_split_to_array(lower(current_setting('synchronized_standby_slots')), '[[:space:],"]+'))
-              and not array[slot_name::text, translate(lower(application_name), '-.', '__')] && array_remove(regexp_split_to_array(
-                  translate(regexp_replace(lower(current_setting('synchronous_standby_names')), '^.*[(]', ''), '-.', '__'), '[[:space:],")]+'), '')
-            having count(*) > 0
-            """;
-
     private static final String BACKUP = """
             select extract(epoch from expected_every)::bigint,
                    extract(epoch from now() - coalesce(succeeded_at, expected_since))::bigint,
@@ -155,7 +144,12 @@ final class Checks {
         report.add(
                 "standbys",
                 database,
-                () -> ServiceRules.standbys(database, first(name, UNPROTECTED_STANDBYS, row -> row.getString(1))));
+                () -> ServiceRules.standbys(
+                        database,
+                        first(
+                                name,
+                                "select name from saga_unprotected_standbys() name where name is not null",
+                                row -> row.getString(1))));
         report.add("work orders", name, () -> ServiceRules.workOrders(name, get(name, "v1/work-orders?status=OPEN")));
         report.add(
                 "parked events",

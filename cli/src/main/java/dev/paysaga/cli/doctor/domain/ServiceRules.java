@@ -72,12 +72,12 @@ public final class ServiceRules {
                 : ok("All are active and up to date.");
     }
 
-    /** @param unprotected the physical slots that events do not wait for; null for none */
+    /** @param unprotected the standbys that events do not wait for; null for none */
     public static Finding standbys(String database, @Nullable String unprotected) {
         return unprotected == null
                 ? ok("No standby is unprotected.")
                 : warning(
-                        "Events do not wait for the standby of " + database + " (slot " + unprotected
+                        "Events do not wait for the standby of " + database + " (" + unprotected
                                 + "), so a failover to it can force a restore of all databases. See StandbyUnprotected in docs/operate/runbook.md.");
     }
 

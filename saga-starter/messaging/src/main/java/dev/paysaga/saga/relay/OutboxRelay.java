@@ -64,7 +64,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private volatile CountDownLatch stopping = new CountDownLatch(0);
     private volatile RelayState state = RelayState.STOPPED;
     private volatile long retainedBytes;
-    private volatile @Nullable String unprotectedSlots;
+    private volatile @Nullable String unprotected;
     private volatile ReaderWait waiting = new ReaderWait();
     private volatile @Nullable String problem;
     private @Nullable Thread supervisor;
@@ -147,7 +147,7 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     boolean hasUnprotectedStandby() {
-        return unprotectedSlots != null;
+        return unprotected != null;
     }
 
     long retainedBytes() {
@@ -306,19 +306,19 @@ public final class OutboxRelay implements SmartLifecycle {
             } finally {
                 end(stream, publisher, here, slot);
                 retainedBytes = 0;
-                unprotectedSlots = null;
+                unprotected = null;
             }
         }
     }
 
-    private void noteUnprotected(@Nullable String slots) {
-        if (slots != null && !slots.equals(unprotectedSlots)) {
+    private void noteUnprotected(@Nullable String standbys) {
+        if (standbys != null && !standbys.equals(unprotected)) {
             LOG.warn(
-                    "Events do not wait for the standby of slot {}. After a failover to it, all databases may have to be restored."
-                            + " Name it in synchronous_standby_names or synchronized_standby_slots, or drop the slot if it is unused",
-                    slots);
+                    "Events do not wait for the standby {}. After a failover to it, all databases may have to be restored."
+                            + " Name it in synchronous_standby_names or synchronized_standby_slots, or drop its slot if it is unused",
+                    standbys);
         }
-        unprotectedSlots = slots;
+        unprotected = standbys;
     }
 
     /** Writes marks until the stream or the relay ends, or a resend is due. Each mark also proves that the connection with the lock is alive. */

@@ -24,25 +24,11 @@ final class Standbys {
                     where slot_name = name and slot_type = 'physical' and wal_status <> 'lost' and restart_lsn >= ?::pg_lsn)
             """;
 
-    /** The standbys that commits wait for, spelled as slots are. Patroni, for one, names each slot after its standby. */
-    private static final String SYNCHRONOUS = """
-            array_remove(regexp_split_to_array(translate(regexp_replace(
-                lower(current_setting('synchronous_standby_names')), '^.*[(]', ''), '-.', '__'), '[[:space:],")]+'), '')""";
-
-    /** The slots that the stream waits for. */
-    private static final String SYNCHRONIZED = """
-            regexp_split_to_array(lower(coalesce(current_setting('synchronized_standby_slots', true), '')), '[[:space:],"]+')""";
-
-    /** A condition: the stream can deliver a commit that a synchronous standby lacks. */
-    static final String STREAM_CAN_OVERTAKE = "not " + SYNCHRONOUS + " <@ " + SYNCHRONIZED;
-
-    /** The slot of a server installation's archive has no standby. */
-    private static final String UNPROTECTED = """
-            select string_agg(slot_name, ', ' order by slot_name)
-              from pg_replication_slots left join pg_stat_replication on pid = active_pid
-             where slot_type = 'physical' and not temporary and slot_name <> 'paysaga_archive' and slot_name <> all (%s)
-               and not array[slot_name::text, translate(lower(application_name), '-.', '__')] && %s
-            """.formatted(SYNCHRONIZED, SYNCHRONOUS);
+    /** A condition: the stream can deliver a commit that a synchronous standby lacks. It compares the standbys' names with the slots'. */
+    static final String STREAM_CAN_OVERTAKE = """
+            not array_remove(regexp_split_to_array(translate(regexp_replace(
+                    lower(current_setting('synchronous_standby_names')), '^.*[(]', ''), '-.', '__'), '[[:space:],")]+'), '')
+                <@ regexp_split_to_array(lower(coalesce(current_setting('synchronized_standby_slots', true), '')), '[[:space:],"]+')""";
 
     private static final String OWN_COMMIT_WAITS =
             "select min(pid) from pg_stat_activity where usename = current_user and wait_event = 'SyncRep'"
@@ -68,10 +54,10 @@ final class Standbys {
         }
     }
 
-    /** The physical slots whose standbys neither commits nor the stream wait for; null if there is none. */
+    /** The standbys that neither commits nor the stream wait for; null if there is none. */
     @Nullable
     String unprotected() throws SQLException {
-        return value(UNPROTECTED);
+        return value("select saga_unprotected_standbys()");
     }
 
     /** The current end of the write-ahead log. */

@@ -153,6 +153,11 @@ final class RelayStandbyIT {
                             .isEqualTo(cells[3]);
                 });
             }
+
+            standby.set("primary_slot_name", "");
+            soon().untilAsserted(() -> assertThat(standbys.unprotected()).isEqualTo("DB-2"));
+            primary.set("synchronous_standby_names", "\"DB-2\"");
+            soon().untilAsserted(() -> assertThat(standbys.unprotected()).isNull());
         }
     }
 
