@@ -5,6 +5,7 @@ import dev.paysaga.chaos.faults.Fault;
 import dev.paysaga.chaos.faults.RunLog;
 import dev.paysaga.chaos.faults.ScheduledFault;
 import dev.paysaga.chaos.verdict.Evidence;
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.reconciliation.Difference;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,10 +48,7 @@ final class ScheduleRunner {
         var tasks = new ArrayList<>(List.of(load));
         for (ScheduledFault fault : schedule) {
             tasks.add(() -> {
-                long due = start + fault.at().toNanos();
-                for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-                    LockSupport.parkNanos(left);
-                }
+                Await.nanoTime(start + fault.at().toNanos());
                 Instant began = Instant.now();
                 if (inject(fault, injector)) {
                     awaitRecovery(fault, began, recovery);

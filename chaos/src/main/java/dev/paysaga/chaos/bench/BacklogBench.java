@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -103,12 +102,7 @@ final class BacklogBench {
         long began = System.nanoTime();
         boolean done;
         do {
-            try {
-                placing.get(SAMPLE_SECONDS, TimeUnit.SECONDS);
-                done = true;
-            } catch (TimeoutException stillRunning) {
-                done = false;
-            }
+            done = SustainedBench.isDoneWithin(placing, Duration.ofSeconds(SAMPLE_SECONDS));
             Map<String, Long> lag =
                     ConsumerLag.of(kafka, ConsumerLag.ends(kafka), group -> group.startsWith(Databases.CONSOLE));
             out.accept(String.format(

@@ -75,10 +75,8 @@ public final class Bench {
             out.accept("");
             out.accept("fixed rate: " + plan.rate() + " orders/s for "
                     + plan.fixedRate().toSeconds() + " s");
-            var fixed = new Load(shop);
             before = ProcessorTime.now(system);
-            fixed.atRate(plan.rate(), plan.fixedRate());
-            Measurement atRate = Measurement.of(fixed, arrivals, out);
+            Measurement atRate = Measurement.atRate(shop, plan.rate(), plan.fixedRate(), arrivals, out);
             Used usedAtRate = ProcessorTime.now(system).since(before);
             paid &= atRate.complete();
             out.accept("  POST to PAID            " + Measurement.milliseconds(atRate.postToPaid()));
@@ -101,9 +99,8 @@ public final class Bench {
             return WarmUp.run(shop, arrivals, plan.orders(), plan.clients(), out);
         }
         out.accept("warm-up: " + plan.orders() + " orders");
-        var load = new Load(shop);
-        load.atFullSpeed(plan.orders(), plan.clients());
-        return Measurement.of(load, arrivals, out).complete();
+        return Measurement.burst(shop, plan.orders(), plan.clients(), arrivals, out)
+                .complete();
     }
 
     private void printProcessorTime(Used idle, Used atRate, long ordersAtRate, Comparison comparison) {

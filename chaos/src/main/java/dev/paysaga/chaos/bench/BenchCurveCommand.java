@@ -37,10 +37,9 @@ final class BenchCurveCommand extends PaysagaCommand {
             Shop shop = Shop.open(target);
             Terminal.OUT.println("orders/s   p50 ms   p99 ms   CPU ms per order   memory MiB");
             for (int rate : rates) {
-                var load = new Load(shop);
                 ProcessorTime before = ProcessorTime.now(system);
-                load.atRate(rate, Duration.ofSeconds(seconds));
-                Measurement measurement = Measurement.of(load, arrivals, Terminal.OUT::println);
+                Measurement measurement =
+                        Measurement.atRate(shop, rate, Duration.ofSeconds(seconds), arrivals, Terminal.OUT::println);
                 Used used = ProcessorTime.now(system).since(before);
                 Histogram latency = measurement.postToPaid();
                 Terminal.OUT.println(String.format(

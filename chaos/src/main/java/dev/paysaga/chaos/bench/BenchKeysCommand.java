@@ -55,9 +55,7 @@ final class BenchKeysCommand extends PaysagaCommand {
         Shop key = jwt.withToken(created.path("secret").asText());
         try (var arrivals = new Arrivals(target.bootstrapServers())) {
             for (Shop shop : List.of(jwt, key)) {
-                var warmUp = new Load(shop);
-                warmUp.atFullSpeed(4 * rate * seconds, WARM_UP_CLIENTS);
-                Measurement.of(warmUp, arrivals, Terminal.OUT::println);
+                Measurement.burst(shop, 4 * rate * seconds, WARM_UP_CLIENTS, arrivals, Terminal.OUT::println);
             }
             for (int pair = 1; pair <= pairs; pair++) {
                 Terminal.OUT.println("pair " + pair + " of " + pairs);

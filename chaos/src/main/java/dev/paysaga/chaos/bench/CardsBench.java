@@ -171,7 +171,7 @@ record CardsBench(PaymentSystem system, CardLoad load, PrintStream out) {
     private Used idle(Duration length) {
         settle();
         ProcessorTime before = ProcessorTime.now(system);
-        sleepUntil(System.nanoTime() + length.toNanos());
+        Await.sleep(length);
         return ProcessorTime.now(system).since(before);
     }
 
@@ -179,7 +179,7 @@ record CardsBench(PaymentSystem system, CardLoad load, PrintStream out) {
         var orders = new ArrayList<CompletableFuture<Completed>>();
         long start = System.nanoTime();
         for (long i = 0; i < (long) rate * seconds; i++) {
-            sleepUntil(start + TimeUnit.SECONDS.toNanos(i) / rate);
+            Await.nanoTime(start + TimeUnit.SECONDS.toNanos(i) / rate);
             orders.add(load.place());
         }
         return orders;
@@ -206,11 +206,5 @@ record CardsBench(PaymentSystem system, CardLoad load, PrintStream out) {
 
     private void row(String name, String format, Object... values) {
         out.printf("  %-22s %s%n", name, String.format(Locale.ROOT, format, values));
-    }
-
-    private static void sleepUntil(long nanoTime) {
-        while (nanoTime - System.nanoTime() > 0) {
-            LockSupport.parkNanos(nanoTime - System.nanoTime());
-        }
     }
 }

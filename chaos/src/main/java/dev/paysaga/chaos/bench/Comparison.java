@@ -110,15 +110,13 @@ final class Comparison {
 
     private void measure(Candidate candidate, Map<String, ProcessHandle> relays) {
         Shop shop = Shop.open(target);
-        var warmUp = new Load(shop);
-        warmUp.atFullSpeed(Math.max(plan.clients(), plan.orders() / WARM_UP_PART), plan.clients());
-        complete &= Measurement.of(warmUp, arrivals, out).complete();
+        complete &= Measurement.burst(
+                        shop, Math.max(plan.clients(), plan.orders() / WARM_UP_PART), plan.clients(), arrivals, out)
+                .complete();
 
-        var load = new Load(shop);
         Map<String, Long> written = WriteAheadLog.bytes(system.databases());
         ProcessorTime before = ProcessorTime.now(system, relays);
-        load.atFullSpeed(plan.orders(), plan.clients());
-        Measurement measurement = Measurement.of(load, arrivals, out);
+        Measurement measurement = Measurement.burst(shop, plan.orders(), plan.clients(), arrivals, out);
         Used spent = ProcessorTime.now(system, relays).since(before);
         complete &= measurement.complete();
         if (candidate == Candidate.PAYSAGA) {

@@ -92,19 +92,14 @@ public final class Growth {
     }
 
     private boolean measure(Shop shop, Arrivals arrivals, long size, int replicas, int products) {
-        var warmUp = new Load(shop);
-        warmUp.atFullSpeed(plan.orders() / 4, plan.clients());
-        boolean paid = Measurement.of(warmUp, arrivals, out).complete();
+        boolean paid = Measurement.burst(shop, plan.orders() / 4, plan.clients(), arrivals, out)
+                .complete();
         stack.inFlight().await(DRAINED);
 
-        var fixed = new Load(shop);
-        fixed.atRate(plan.rate(), plan.fixedRate());
-        Measurement atRate = Measurement.of(fixed, arrivals, out);
+        Measurement atRate = Measurement.atRate(shop, plan.rate(), plan.fixedRate(), arrivals, out);
 
-        var full = new Load(shop);
         ProcessorTime before = ProcessorTime.now(stack);
-        full.atFullSpeed(plan.orders(), plan.clients());
-        Measurement atFullSpeed = Measurement.of(full, arrivals, out);
+        Measurement atFullSpeed = Measurement.burst(shop, plan.orders(), plan.clients(), arrivals, out);
         Used used = ProcessorTime.now(stack).since(before);
 
         Histogram calm = atRate.postToPaid();

@@ -2,6 +2,7 @@ package dev.paysaga.chaos.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paysaga.cli.processes.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -17,7 +18,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Places orders in a shop, and notes when. */
@@ -62,11 +62,7 @@ final class Load {
         try (var requests = new Requests()) {
             for (long i = 0; i < orders && !stop.getAsBoolean(); i++) {
                 long due = start + i * gap;
-                long wait = due - now();
-                while (wait > 0) {
-                    LockSupport.parkNanos(wait);
-                    wait = due - now();
-                }
+                Await.nanoTime(due - START_EPOCH + START_NANOS);
                 requests.submit(() -> order(due));
             }
         }

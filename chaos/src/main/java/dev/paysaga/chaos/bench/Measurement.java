@@ -1,5 +1,6 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
@@ -31,10 +31,7 @@ final class Measurement {
      */
     static Measurement of(Load load, Arrivals arrivals, Consumer<String> out) {
         var measurement = new Measurement(load, arrivals);
-        long deadline = System.nanoTime() + SETTLING.toNanos();
-        while (measurement.missing() > 0 && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-        }
+        Await.holds(SETTLING, Duration.ofMillis(20), measurement::complete);
         if (measurement.missing() > 0) {
             out.accept("  NOT PAID within " + SETTLING.toSeconds() + " s: " + measurement.missing() + " orders");
         }
@@ -42,6 +39,20 @@ final class Measurement {
             out.accept("  refused: " + load.refused);
         }
         return measurement;
+    }
+
+    /** Places orders at a fixed rate, and waits as {@link #of} does. */
+    static Measurement atRate(Shop shop, int rate, Duration duration, Arrivals arrivals, Consumer<String> out) {
+        var load = new Load(shop);
+        load.atRate(rate, duration);
+        return of(load, arrivals, out);
+    }
+
+    /** Places orders at full speed, and waits as {@link #of} does. */
+    static Measurement burst(Shop shop, int orders, int clients, Arrivals arrivals, Consumer<String> out) {
+        var load = new Load(shop);
+        load.atFullSpeed(orders, clients);
+        return of(load, arrivals, out);
     }
 
     private long missing() {

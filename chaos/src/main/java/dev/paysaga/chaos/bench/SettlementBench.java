@@ -59,18 +59,20 @@ final class SettlementBench {
     boolean run(int entries) throws SQLException {
         Shop shop = Shop.open(target);
         out.accept("warm-up");
-        var warmUp = new Load(shop);
-        warmUp.atFullSpeed(WARM_UP_ORDERS, WARM_UP_CLIENTS);
-        Measurement.of(warmUp, arrivals, out);
+        Measurement.burst(shop, WARM_UP_ORDERS, WARM_UP_CLIENTS, arrivals, out);
         measure(shop, entries / 10);
         out.accept("with " + rate + " orders/s");
         Run small = measure(shop, entries / 10);
         Run large = measure(shop, entries);
 
-        var calm = new Load(shop);
-        calm.atRate(
-                rate, Collections.max(List.of(SHORTEST_BASELINE, large.timing().total())));
-        Histogram baseline = Measurement.of(calm, arrivals, out).postToPaid();
+        Histogram baseline = Measurement.atRate(
+                        shop,
+                        rate,
+                        Collections.max(
+                                List.of(SHORTEST_BASELINE, large.timing().total())),
+                        arrivals,
+                        out)
+                .postToPaid();
         out.accept("without an import");
         out.accept("    POST to PAID          " + Measurement.milliseconds(baseline));
         double growth = seconds(large.timing().total()) / seconds(small.timing().total());

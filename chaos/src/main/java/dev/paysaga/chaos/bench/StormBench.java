@@ -84,8 +84,7 @@ public final class StormBench {
     }
 
     private Histogram measure(int rate, Duration duration, Arrivals arrivals) {
-        var load = new Load(Shop.open(target));
-        load.atRate(rate, duration);
-        return Measurement.of(load, arrivals, out).postToPaid();
+        return Measurement.atRate(Shop.open(target), rate, duration, arrivals, out)
+                .postToPaid();
     }
 }

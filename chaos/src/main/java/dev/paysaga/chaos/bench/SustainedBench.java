@@ -48,12 +48,9 @@ final class SustainedBench {
             try (var arrivals = new Arrivals(target.bootstrapServers())) {
                 Shop shop = Shop.open(target);
                 // Code that runs once per batch gets hot only with small batches.
-                var light = new Load(shop);
-                light.atRate(LIGHT_RATE, LIGHT_ROUND);
-                paid(light, arrivals);
-                var load = new Load(shop);
-                load.atFullSpeed(burst, CLIENTS);
-                double speed = paid(load, arrivals).completedPerSecond();
+                paid(Measurement.atRate(shop, LIGHT_RATE, LIGHT_ROUND, arrivals, out));
+                double speed = paid(Measurement.burst(shop, burst, CLIENTS, arrivals, out))
+                        .completedPerSecond();
                 passed = Duration.ofNanos(System.nanoTime() - begin);
                 out.accept(String.format(Locale.ROOT, "warm-up: %.0f orders/s after %d s", speed, passed.toSeconds()));
             }
@@ -86,17 +83,16 @@ final class SustainedBench {
             out.accept("warm-up: until the stack gets no faster");
             requirePaid(WarmUp.run(shop, arrivals, burst, CLIENTS, out));
 
-            var load = new Load(shop);
-            load.atFullSpeed(burst, CLIENTS);
-            double speed = paid(load, arrivals).completedPerSecond();
+            double speed =
+                    paid(Measurement.burst(shop, burst, CLIENTS, arrivals, out)).completedPerSecond();
             out.accept(String.format(Locale.ROOT, "a burst of %,d orders: %.0f orders/s", burst, speed));
 
             system.inFlight().await(DRAINED);
-            var light = new Load(shop);
+
             Duration tenth = Duration.ofSeconds(Math.ceilDiv(duration.toSeconds(), 10));
-            light.atRate(LIGHT_RATE, tenth);
+            Measurement light = paid(Measurement.atRate(shop, LIGHT_RATE, tenth, arrivals, out));
             out.accept(LIGHT_RATE + " orders/s for " + tenth.toSeconds() + " s: POST to PAID "
-                    + Measurement.milliseconds(paid(light, arrivals).postToPaid()));
+                    + Measurement.milliseconds(light.postToPaid()));
             return Math.max(1, SustainedRun.below((int) speed));
         }
     }
@@ -128,7 +124,7 @@ final class SustainedBench {
             }
             long memory = target.residentMemory().byProcess().values().stream().reduce(0L, Long::sum);
             Used used = ProcessorTime.now(system).since(before);
-            Measurement measurement = paid(load, arrivals);
+            Measurement measurement = paid(Measurement.of(load, arrivals, out));
             Optional<String> failure = observed(rate, duration, load, arrivals, unread, unreconciled)
                     .failure()
                     // An order can count as late during the run, only because its event has not been read yet.
@@ -146,7 +142,7 @@ final class SustainedBench {
         }
     }
 
-    private static boolean isDoneWithin(Future<?> placing, Duration time) throws Exception {
+    static boolean isDoneWithin(Future<?> placing, Duration time) throws Exception {
         try {
             placing.get(time.toNanos(), TimeUnit.NANOSECONDS);
             return true;
@@ -177,8 +173,7 @@ final class SustainedBench {
         return new SustainedRun(rate, duration, refused, late, unread, unreconciled);
     }
 
-    private Measurement paid(Load load, Arrivals arrivals) {
-        Measurement measurement = Measurement.of(load, arrivals, out);
+    private static Measurement paid(Measurement measurement) {
         requirePaid(measurement.complete());
         return measurement;
     }

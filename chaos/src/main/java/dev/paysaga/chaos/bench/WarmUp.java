@@ -23,9 +23,7 @@ final class WarmUp {
         double fastest = 0;
         int slower = 0;
         for (int round = 0; round < MAX_ROUNDS && slower < WARM; round++) {
-            var load = new Load(shop);
-            load.atFullSpeed(orders, clients);
-            Measurement measurement = Measurement.of(load, arrivals, out);
+            Measurement measurement = Measurement.burst(shop, orders, clients, arrivals, out);
             paid &= measurement.complete();
             double speed = measurement.completedPerSecond();
             slower = speed > fastest ? 0 : slower + 1;

@@ -124,10 +124,7 @@ public final class ClientLoad {
         long start = System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (long number = 0; more.test(number); number++) {
-                long due = start + number * gap;
-                for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-                    LockSupport.parkNanos(left);
-                }
+                Await.nanoTime(start + number * gap);
                 long client = number;
                 threads.execute(() -> outcomes.run("client " + client, () -> serve(client)));
             }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.hooks.WebhookReceiver;
 import dev.paysaga.cli.hooks.WebhookReceiver.Received;
+import dev.paysaga.cli.processes.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,16 +77,11 @@ public final class MerchantServers implements AutoCloseable {
      * @return how many are left when the time is over
      */
     public long await(Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
-        while (true) {
-            long left = receivers.keySet().stream().mapToLong(this::hasten).sum();
-            if (left == 0
-                    || System.nanoTime() > deadline
-                    || Thread.currentThread().isInterrupted()) {
-                return left;
-            }
-            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
-        }
+        return Await.poll(
+                atMost,
+                CHECK_INTERVAL,
+                () -> receivers.keySet().stream().mapToLong(this::hasten).sum(),
+                left -> left == 0);
     }
 
     private long hasten(String merchant) {

@@ -1,7 +1,6 @@
 package dev.paysaga.chaos.faults;
 
 import static dev.paysaga.chaos.faults.FaultInjector.requireRunning;
-import static dev.paysaga.chaos.faults.FaultInjector.waitFor;
 
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Layout;
@@ -58,10 +57,10 @@ final class PermanentFaults {
             Map<TopicPartition, Long> readable;
             try {
                 producers.forEach(system::pause);
-                waitFor(BACKLOG);
+                Await.sleep(BACKLOG);
                 consumers.forEach(supervisor::holdDown);
                 consumers.forEach(consumer -> requireRunning(kill ? system.kill(consumer) : system.pause(consumer)));
-                waitFor(PaymentSystem.OPEN_FETCH);
+                Await.sleep(PaymentSystem.OPEN_FETCH);
                 readable = admin.ends();
             } finally {
                 producers.forEach(system::resume);
@@ -70,9 +69,9 @@ final class PermanentFaults {
                     "a record arrives in " + topic.name(),
                     RECORD_TIMEOUT_SECONDS,
                     () -> !admin.ends().equals(readable));
-            waitFor(lasting.dividedBy(2));
+            Await.sleep(lasting.dividedBy(2));
             deletion.accept(admin);
-            waitFor(lasting.dividedBy(2));
+            Await.sleep(lasting.dividedBy(2));
             if (from != null) {
                 gaps.add(from, Instant.now());
             }

@@ -1,5 +1,6 @@
 package dev.paysaga.chaos.faults;
 
+import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.StandbyMode;
 import dev.paysaga.cli.processes.Standbys;
@@ -75,7 +76,7 @@ public final class StandbyFaults {
     void lag(String service, Duration lasting) {
         try {
             standbys.lag(Databases.primary(service));
-            FaultInjector.waitFor(lasting);
+            Await.sleep(lasting);
         } finally {
             standbys.endLag(Databases.primary(service));
         }
@@ -88,7 +89,7 @@ public final class StandbyFaults {
         try {
             standbys.lag(primary);
             long replicated = transactions(service);
-            FaultInjector.waitFor(lag);
+            Await.sleep(lag);
             long discarded = transactions(service) - replicated;
             servers.forEach(supervisor::holdDown);
             begun.add(service);

@@ -1,5 +1,6 @@
 package dev.paysaga.chaos.faults;
 
+import dev.paysaga.cli.processes.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +18,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -186,9 +186,7 @@ final class TcpProxy implements AutoCloseable {
     private void send(BlockingQueue<Chunk> queue, OutputStream out, Semaphore window)
             throws IOException, InterruptedException {
         for (Chunk chunk = queue.take(); chunk.bytes().length > 0; chunk = queue.take()) {
-            for (long left = chunk.due() - System.nanoTime(); left > 0; left = chunk.due() - System.nanoTime()) {
-                LockSupport.parkNanos(left);
-            }
+            Await.nanoTime(chunk.due());
             awaitMended();
             out.write(chunk.bytes());
             window.release(chunk.bytes().length);

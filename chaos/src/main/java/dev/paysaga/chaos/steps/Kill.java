@@ -89,7 +89,7 @@ record Kill(PaymentSystem system, NetworkFaults network, Holds holds, Broker bro
         // A consumer has one transaction at a time, so all events must reach it in one fetch.
         group.forEach(system::pause);
         try {
-            Await.holds(PaymentSystem.OPEN_FETCH, () -> false);
+            Await.sleep(PaymentSystem.OPEN_FETCH);
             holds.cue(events);
             await(events, trial -> broker.has(List.of(trial.input)));
         } finally {

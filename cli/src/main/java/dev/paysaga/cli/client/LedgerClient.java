@@ -13,8 +13,6 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.hc.client5.http.entity.mime.ByteArrayBody;
 import org.apache.hc.client5.http.entity.mime.FormBodyPartBuilder;
@@ -98,12 +96,10 @@ public final class LedgerClient extends OperatorClient {
     /** Waits up to a minute for the matching of lines that were just imported. */
     public JsonNode proofOfCash(@Nullable LocalDate date) {
         String path = "v1/ledger/proof-of-cash" + (date == null ? "" : "?date=" + date);
-        var proof = new AtomicReference<JsonNode>();
-        Await.holds(MATCHING, () -> {
-            JsonNode latest = get(path);
-            proof.set(latest);
-            return latest.findValues("pendingLines").stream().allMatch(lines -> lines.asLong() == 0);
-        });
-        return Objects.requireNonNull(proof.get());
+        return Await.poll(
+                MATCHING,
+                Await.INTERVAL,
+                () -> get(path),
+                proof -> proof.findValues("pendingLines").stream().allMatch(lines -> lines.asLong() == 0));
     }
 }

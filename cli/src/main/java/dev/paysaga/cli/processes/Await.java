@@ -3,12 +3,14 @@ package dev.paysaga.cli.processes;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Waits for a condition, up to a time limit. */
 public final class Await {
 
     /** Short compared with what is waited for, and long enough to cost little processor time. */
-    private static final Duration INTERVAL = Duration.ofMillis(50);
+    public static final Duration INTERVAL = Duration.ofMillis(50);
 
     private Await() {}
 
@@ -31,13 +33,31 @@ public final class Await {
 
     /** The same with another interval between two checks. */
     public static boolean holds(Duration atMost, Duration interval, BooleanSupplier condition) {
+        return poll(atMost, interval, condition::getAsBoolean, holds -> holds);
+    }
+
+    /** Reads until a result is the wanted one, up to a time limit. Returns the last result. */
+    public static <T> T poll(Duration atMost, Duration interval, Supplier<T> read, Predicate<T> wanted) {
         long deadline = System.nanoTime() + atMost.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                return false;
+        while (true) {
+            T result = read.get();
+            if (wanted.test(result)
+                    || System.nanoTime() - deadline > 0
+                    || Thread.currentThread().isInterrupted()) {
+                return result;
             }
             LockSupport.parkNanos(interval.toNanos());
         }
-        return true;
+    }
+
+    /** Waits until {@link System#nanoTime} has this value, even if the thread is interrupted. */
+    public static void nanoTime(long due) {
+        for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
+    }
+
+    public static void sleep(Duration time) {
+        nanoTime(System.nanoTime() + time.toNanos());
     }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -162,16 +161,7 @@ public final class InFlight {
 
     /** Waits until there is no work in flight, up to a time limit; returns the work that is left. */
     public Pending await(Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
-        while (true) {
-            Pending pending = pending();
-            if (pending.none()
-                    || System.nanoTime() > deadline
-                    || Thread.currentThread().isInterrupted()) {
-                return pending;
-            }
-            java.util.concurrent.locks.LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(250));
-        }
+        return Await.poll(atMost, Duration.ofMillis(250), this::pending, Pending::none);
     }
 
     /**
