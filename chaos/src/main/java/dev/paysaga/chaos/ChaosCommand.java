@@ -11,14 +11,13 @@ import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Layout;
-import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.cli.processes.StandbyMode;
 import dev.paysaga.cli.processes.compose.ComposeSystem;
 import dev.paysaga.cli.processes.embedded.Stack;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -175,7 +174,7 @@ public final class ChaosCommand extends PaysagaCommand {
         ChaosResult result = against == Backend.COMPOSE ? inContainers(named) : embedded(named);
         Terminal.OUT.print(ending(result));
         if (markdown != null) {
-            append(markdown, result.markdown() + "\n");
+            Layout.write(markdown, result.markdown() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
         return result.verdict().exitCode();
     }
@@ -359,14 +358,5 @@ public final class ChaosCommand extends PaysagaCommand {
 
     private long seed() {
         return seed == null ? ThreadLocalRandom.current().nextLong(1_000_000) : seed;
-    }
-
-    private static void append(Path file, String text) {
-        try {
-            Files.writeString(
-                    file, text, java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new StackFailure("Cannot write " + file + ": " + e.getMessage(), e);
-        }
     }
 }

@@ -55,7 +55,7 @@ final class BacklogBench {
         var services = new Services(system);
         try (var receiver = new WebhookReceiver(services, shop.merchant(), ENDPOINT, 0, any -> 204, any -> {});
                 Admin kafka = AdminClients.create(
-                        Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrapServers()));
+                        Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, system.bootstrapServers()));
                 var thread = Executors.newSingleThreadExecutor()) {
             setRate(services, shop, receiver, webhookRate);
             DiskSpace disk = DiskSpace.of(system.databases());

@@ -1,12 +1,12 @@
 package dev.paysaga.chaos.bench;
 
+import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.sandbox.BankStatement;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -36,28 +36,20 @@ record BankDeposits(String merchant, LocalDate date, BankStatement statement) {
     static BankDeposits make(Connection account, String merchant, int count) throws SQLException {
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         var entries = new ArrayList<BankStatement.Entry>();
-        try (PreparedStatement insert = account.prepareStatement(INSERT)) {
-            for (int from = 0; from < count; from += PER_TRANSACTION) {
-                int[] range = IntStream.range(from, Math.min(count, from + PER_TRANSACTION))
-                        .toArray();
-                String[] numbers =
-                        IntStream.of(range).mapToObj(n -> merchant + "-" + n).toArray(String[]::new);
-                Long[] amounts = IntStream.of(range)
-                        .mapToObj(n -> 500L + 100L * (n % 50))
-                        .toArray(Long[]::new);
-                insert.setObject(
-                        1,
-                        Stream.of(numbers)
-                                .map(number -> transferId(merchant, number))
-                                .toArray(UUID[]::new));
-                insert.setObject(2, numbers);
-                insert.setObject(3, amounts);
-                insert.setString(4, merchant);
-                insert.setString(5, merchant);
-                insert.executeUpdate();
-                for (int i = 0; i < numbers.length; i++) {
-                    entries.add(new BankStatement.Entry(today, amounts[i], "Top-up " + numbers[i] + " with thanks"));
-                }
+
+        for (int from = 0; from < count; from += PER_TRANSACTION) {
+            int[] range = IntStream.range(from, Math.min(count, from + PER_TRANSACTION))
+                    .toArray();
+            String[] numbers =
+                    IntStream.of(range).mapToObj(n -> merchant + "-" + n).toArray(String[]::new);
+            Long[] amounts =
+                    IntStream.of(range).mapToObj(n -> 500L + 100L * (n % 50)).toArray(Long[]::new);
+            UUID[] ids = Stream.of(numbers)
+                    .map(number -> transferId(merchant, number))
+                    .toArray(UUID[]::new);
+            Sql.update(account, INSERT, ids, numbers, amounts, merchant, merchant);
+            for (int i = 0; i < numbers.length; i++) {
+                entries.add(new BankStatement.Entry(today, amounts[i], "Top-up " + numbers[i] + " with thanks"));
             }
         }
         return new BankDeposits(merchant, today, BankStatement.balanced(merchant, "EUR", today, entries));

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Runs {@code ./paysaga bench} on a running system: latencies at a fixed rate, throughput in comparison with the yardsticks, and the
  * processor time and memory of each process.
  */
-public final class Bench {
+final class Bench {
 
     private static final Duration DRAINED = Duration.ofMinutes(1);
 
@@ -24,7 +24,7 @@ public final class Bench {
     private final Target target;
     private final Consumer<String> out;
 
-    public Bench(PaymentSystem system, Target target, Consumer<String> out) {
+    Bench(PaymentSystem system, Target target, Consumer<String> out) {
         this.system = system;
         this.target = target;
         this.out = out;
@@ -43,7 +43,7 @@ public final class Bench {
      * @param yardstick how long each yardstick is measured in a pass
      * @param yardstickWarmUp how long each yardstick is loaded before its first measurement
      */
-    public record Plan(
+    record Plan(
             int rate,
             Duration fixedRate,
             boolean warm,
@@ -59,8 +59,8 @@ public final class Bench {
      *
      * @return whether all accepted orders were paid
      */
-    public boolean run(Plan plan) throws SQLException {
-        try (var arrivals = new Arrivals(target.bootstrapServers())) {
+    boolean run(Plan plan) throws SQLException {
+        try (var arrivals = new Arrivals(system.bootstrapServers())) {
             Shop shop = Shop.open(target);
             boolean paid = warmUp(plan, shop, arrivals);
             system.inFlight().await(DRAINED);
@@ -81,7 +81,7 @@ public final class Bench {
             paid &= atRate.complete();
             out.accept("  POST to PAID            " + Measurement.milliseconds(atRate.postToPaid()));
             out.accept(
-                    "  commit to Kafka         " + Measurement.milliseconds(atRate.commitToKafka(target.databases())));
+                    "  commit to Kafka         " + Measurement.milliseconds(atRate.commitToKafka(system.databases())));
 
             var comparison = new Comparison(system, target, arrivals, plan, out);
             paid &= comparison.run();
@@ -155,8 +155,7 @@ public final class Bench {
         out.accept("");
         out.accept("resident memory");
         long total = 0;
-        for (Map.Entry<String, Long> process :
-                new TreeMap<>(target.residentMemory().byProcess()).entrySet()) {
+        for (Map.Entry<String, Long> process : new TreeMap<>(target.memory()).entrySet()) {
             out.accept(String.format("  %-22s %,6d MiB", process.getKey(), process.getValue() >> 20));
             total += process.getValue();
         }

@@ -3,7 +3,6 @@ package dev.paysaga.chaos.bench;
 import dev.paysaga.cli.client.Services;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
-import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Layout;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
@@ -12,8 +11,6 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -87,7 +84,7 @@ public final class BenchCommand extends PaysagaCommand {
 
     static Target target(PaymentSystem system) {
         var services = new Services(system);
-        Databases databases = system.databases();
+
         List<URI> order = system.alive().stream()
                 .filter(name -> name.equals("order") || name.startsWith("order#"))
                 .sorted()
@@ -96,15 +93,7 @@ public final class BenchCommand extends PaysagaCommand {
         if (order.isEmpty()) {
             throw new StackFailure("order-service does not run. Start the stack with: " + Layout.command("up"));
         }
-        return new Target(
-                order,
-                services,
-                system.bootstrapServers(),
-                Databases.SERVICES.stream()
-                        .collect(Collectors.toMap(Function.identity(), name -> () -> databases.administer(name))),
-                () -> system.states().stream()
-                        .collect(Collectors.toMap(PaymentSystem.State::name, PaymentSystem.State::rssBytes)),
-                false);
+        return new Target(system, order, services, false);
     }
 
     @Command(

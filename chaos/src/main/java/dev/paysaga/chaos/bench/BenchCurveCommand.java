@@ -33,7 +33,7 @@ final class BenchCurveCommand extends PaysagaCommand {
         PaymentSystem system = system();
         Target target = BenchCommand.target(system);
         boolean paid = true;
-        try (var arrivals = new Arrivals(target.bootstrapServers())) {
+        try (var arrivals = new Arrivals(system.bootstrapServers())) {
             Shop shop = Shop.open(target);
             Terminal.OUT.println("orders/s   p50 ms   p99 ms   CPU ms per order   memory MiB");
             for (int rate : rates) {
@@ -49,7 +49,7 @@ final class BenchCurveCommand extends PaysagaCommand {
                         latency.getValueAtPercentile(50) / 1e3,
                         latency.getValueAtPercentile(99) / 1e3,
                         Used.millisOf(used.total(), measurement.orders()),
-                        target.residentMemory().byProcess().values().stream().reduce(0L, Long::sum) >> 20));
+                        target.memory().values().stream().reduce(0L, Long::sum) >> 20));
                 paid &= measurement.complete();
             }
         }

@@ -23,7 +23,10 @@ final class BenchFillCommand extends PaysagaCommand {
         BenchGrowthCommand.requireSpace(orders);
         PaymentSystem system = system();
         long begin = System.nanoTime();
-        Growth.fill(system.databases(), BenchCommand.target(system), orders);
+        new SettledOrders(
+                        system.databases(),
+                        Shop.open(BenchCommand.target(system)).merchant())
+                .add(orders);
         Terminal.OUT.printf("%,d settled orders were added in %.0f s.%n", orders, (System.nanoTime() - begin) / 1e9);
         return 0;
     }

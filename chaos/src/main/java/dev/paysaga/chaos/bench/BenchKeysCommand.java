@@ -53,7 +53,7 @@ final class BenchKeysCommand extends PaysagaCommand {
         JsonNode created = OperatorClient.accepted(orders.post(
                 "v1/api-keys", Map.of("merchantId", jwt.merchant(), "name", "bench", "scopes", Shop.SCOPES)));
         Shop key = jwt.withToken(created.path("secret").asText());
-        try (var arrivals = new Arrivals(target.bootstrapServers())) {
+        try (var arrivals = new Arrivals(system.bootstrapServers())) {
             for (Shop shop : List.of(jwt, key)) {
                 Measurement.burst(shop, 4 * rate * seconds, WARM_UP_CLIENTS, arrivals, Terminal.OUT::println);
             }

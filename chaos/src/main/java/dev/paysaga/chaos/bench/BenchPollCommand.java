@@ -5,7 +5,6 @@ import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
 import dev.paysaga.cli.processes.PaymentSystem;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,12 +32,7 @@ final class BenchPollCommand extends PaysagaCommand {
                 system.bootstrapServers(),
                 Duration.ofMillis(interval),
                 () -> Terminal.OUT.println("relaying"),
-                BenchPollCommand::awaitEndOfInput);
+                () -> System.in.transferTo(OutputStream.nullOutputStream()));
         return 0;
-    }
-
-    private static void awaitEndOfInput() throws IOException {
-        InputStream input = System.in;
-        input.transferTo(OutputStream.nullOutputStream());
     }
 }

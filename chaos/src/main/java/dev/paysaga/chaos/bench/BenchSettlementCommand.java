@@ -32,7 +32,7 @@ final class BenchSettlementCommand extends PaysagaCommand {
         PaymentSystem system = system();
         Target target = BenchCommand.target(system);
         LedgerClient ledger = LedgerClient.of(system);
-        try (var arrivals = new Arrivals(target.bootstrapServers());
+        try (var arrivals = new Arrivals(system.bootstrapServers());
                 Connection account = system.databases().connect("account")) {
             return new SettlementBench(target, ledger, account, arrivals, rate, Terminal.OUT::println).run(entries)
                     ? 0

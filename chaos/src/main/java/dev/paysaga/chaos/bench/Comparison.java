@@ -2,6 +2,7 @@ package dev.paysaga.chaos.bench;
 
 import dev.paysaga.chaos.bench.ProcessorTime.Used;
 import dev.paysaga.chaos.bench.yardstick.Yardstick;
+import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -108,13 +109,13 @@ final class Comparison {
         return measuredOrders;
     }
 
-    private void measure(Candidate candidate, Map<String, ProcessHandle> relays) {
+    private void measure(Candidate candidate, Map<String, ProcessHandle> relays) throws SQLException {
         Shop shop = Shop.open(target);
         complete &= Measurement.burst(
                         shop, Math.max(plan.clients(), plan.orders() / WARM_UP_PART), plan.clients(), arrivals, out)
                 .complete();
 
-        Map<String, Long> written = WriteAheadLog.bytes(system.databases());
+        Map<String, Long> written = writeAheadLogs();
         ProcessorTime before = ProcessorTime.now(system, relays);
         Measurement measurement = Measurement.burst(shop, plan.orders(), plan.clients(), arrivals, out);
         Used spent = ProcessorTime.now(system, relays).since(before);
@@ -122,7 +123,7 @@ final class Comparison {
         if (candidate == Candidate.PAYSAGA) {
             used.add(spent);
             measuredOrders += measurement.orders();
-            WriteAheadLog.bytes(system.databases())
+            writeAheadLogs()
                     .forEach((service, bytes) ->
                             walBytes.merge(service, bytes - written.getOrDefault(service, 0L), Long::sum));
         }
@@ -131,7 +132,19 @@ final class Comparison {
         out.accept("                          POST to PAID " + Measurement.milliseconds(latencies));
     }
 
-    private void measureWithPollers() {
+    /** The bytes that each server has written since it was created, by service. */
+    private Map<String, Long> writeAheadLogs() throws SQLException {
+        var bytes = new LinkedHashMap<String, Long>();
+        for (String service : Databases.ALL) {
+            bytes.put(
+                    service,
+                    system.databases()
+                            .number(service, "select pg_wal_lsn_diff(pg_current_wal_insert_lsn(), '0/0')::bigint"));
+        }
+        return bytes;
+    }
+
+    private void measureWithPollers() throws SQLException {
         try (var pollers = CommandProcess.bench(POLLER_LIMIT, "poll-outboxes")) {
             pollers.await(RELAYING);
             measure(Candidate.POLLER, Map.of("polling relays", pollers.handle()));

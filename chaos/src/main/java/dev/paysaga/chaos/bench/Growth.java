@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Measures throughput and latency while the databases grow, with all orders for one product, and with several replicas. */
-public final class Growth {
+final class Growth {
 
     private static final Duration DRAINED = Duration.ofMinutes(2);
 
@@ -23,7 +23,7 @@ public final class Growth {
     private final Consumer<String> out;
 
     /** @param target describes the stack as it is when it is called */
-    public Growth(Stack stack, Supplier<Target> target, Plan plan, Consumer<String> out) {
+    Growth(Stack stack, Supplier<Target> target, Plan plan, Consumer<String> out) {
         this.stack = stack;
         this.target = target;
         this.plan = plan;
@@ -40,16 +40,10 @@ public final class Growth {
      * @param orders number of orders of the full-speed part
      * @param clients number of concurrent clients of that part
      */
-    public record Plan(
-            List<Long> sizes, List<Integer> replicas, int rate, Duration fixedRate, int orders, int clients) {}
-
-    /** Adds settled orders of a new merchant to the databases. */
-    public static void fill(Databases databases, Target target, long orders) {
-        new SettledOrders(databases, Shop.open(target).merchant()).add(orders);
-    }
+    record Plan(List<Long> sizes, List<Integer> replicas, int rate, Duration fixedRate, int orders, int clients) {}
 
     /** The free disk space that so many settled orders need, in bytes, with as much again for the write-ahead log. */
-    public static long bytes(long orders) {
+    static long bytes(long orders) {
         return 2 * orders * SettledOrders.BYTES;
     }
 
@@ -58,7 +52,7 @@ public final class Growth {
      *
      * @return whether all accepted orders were paid
      */
-    public boolean run() {
+    boolean run() {
         try (var arrivals = new Arrivals(stack.bootstrapServers())) {
             Shop shop = Shop.open(target.get());
             boolean paid = WarmUp.run(shop, arrivals, plan.orders(), plan.clients(), out);

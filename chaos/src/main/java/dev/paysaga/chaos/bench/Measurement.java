@@ -1,12 +1,12 @@
 package dev.paysaga.chaos.bench;
 
 import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
@@ -96,10 +96,10 @@ final class Measurement {
     }
 
     /** From the commit in PostgreSQL until Kafka stored the event, in microseconds. */
-    Histogram commitToKafka(Map<String, Target.Database> databases) throws SQLException {
+    Histogram commitToKafka(Databases databases) throws SQLException {
         var histogram = new Histogram(3);
-        for (Target.Database database : databases.values()) {
-            try (Connection connection = database.open()) {
+        for (String service : Databases.SERVICES) {
+            try (Connection connection = databases.administer(service)) {
                 String query =
                         "select id, pg_xact_commit_timestamp(xmin) from outbox where created_at >= to_timestamp(?)";
                 Sql.each(connection, query, List.of(firstPost() / 1e9), rows -> {

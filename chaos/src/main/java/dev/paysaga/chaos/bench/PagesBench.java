@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /** Measures how long each page of the web console takes while orders are placed and many events are recorded. */
-public final class PagesBench {
+final class PagesBench {
 
     private static final int EVENTS_OF_AN_ORDER = 7;
 
@@ -27,7 +27,7 @@ public final class PagesBench {
     private final Target target;
     private final Consumer<String> out;
 
-    public PagesBench(PaymentSystem system, Target target, Consumer<String> out) {
+    PagesBench(PaymentSystem system, Target target, Consumer<String> out) {
         this.system = system;
         this.target = target;
         this.out = out;
@@ -40,7 +40,7 @@ public final class PagesBench {
      * @param events recorded events beside which the pages are read
      * @return whether the p99 of every page is within the limit
      */
-    public boolean run(int rate, Duration duration, int events) throws SQLException {
+    boolean run(int rate, Duration duration, int events) throws SQLException {
         delete();
         try {
             out.accept("%,d events of %,d orders are recorded".formatted(events, events / EVENTS_OF_AN_ORDER));
@@ -52,7 +52,7 @@ public final class PagesBench {
             Map<String, Histogram> pages = measure(load, shop, rate, duration);
             pages.forEach((page, times) -> out.accept("  %-32s %s".formatted(page, Measurement.milliseconds(times))));
             out.accept("  the console's process has %,d MiB"
-                    .formatted(target.residentMemory().byProcess().getOrDefault("console", 0L) >> 20));
+                    .formatted(target.memory().getOrDefault("console", 0L) >> 20));
             return pages.values().stream().allMatch(times -> times.getValueAtPercentile(99) / 1000.0 <= LIMIT_MILLIS);
         } finally {
             delete();

@@ -8,7 +8,6 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** A yardstick's process and databases, and the load on them: the same requests from the same client as for Paysaga. */
@@ -28,7 +27,7 @@ final class RunningYardstick implements AutoCloseable {
         this.system = system;
         this.process = new CommandProcess(LIMIT, "the yardstick " + yardstick, yardstick.create(system));
         URI address = URI.create("http://127.0.0.1:" + process.await(LISTENING).group(1));
-        this.shop = Shop.stocked(new Target(List.of(address), new Services(system), "", Map.of(), Map::of, false));
+        this.shop = Shop.stocked(new Target(system, List.of(address), new Services(system), false));
     }
 
     /** @param orders committed in this time */

@@ -3,7 +3,6 @@ package dev.paysaga.chaos.bench;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,15 +176,10 @@ final class SettledOrders {
     }
 
     private void fill(String service, long orders, long oldest) throws SQLException {
-        try (Connection connection = databases.administer(service);
-                PreparedStatement insert = connection.prepareStatement(ORDERS + STATEMENTS.get(service))) {
+        try (Connection connection = databases.administer(service)) {
             for (long first = 1; first <= orders; first += CHUNK) {
-                insert.setString(1, merchant);
-                insert.setLong(2, oldest);
-                insert.setLong(3, orders);
-                insert.setLong(4, first);
-                insert.setLong(5, Math.min(orders, first + CHUNK - 1));
-                insert.executeUpdate();
+                long last = Math.min(orders, first + CHUNK - 1);
+                Sql.update(connection, ORDERS + STATEMENTS.get(service), merchant, oldest, orders, first, last);
             }
             // What autovacuum and the checkpointer would otherwise do during the measurement.
             Sql.execute(connection, "vacuum (analyze)", "checkpoint");

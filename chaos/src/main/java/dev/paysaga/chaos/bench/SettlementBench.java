@@ -32,7 +32,6 @@ final class SettlementBench {
     private static final Duration GIVE_UP = Duration.ofMinutes(20);
     private static final int WARM_UP_ORDERS = 1000;
     private static final int WARM_UP_CLIENTS = 32;
-    private static final String SOURCES = "v1/statement-sources";
 
     private final Target target;
     private final LedgerClient ledger;
@@ -109,7 +108,7 @@ final class SettlementBench {
         }
         var run = new Run(settling.join(), Measurement.of(load, arrivals, out).postToPaid());
         long matched = number("select count(*) from statement_lines where source = ? and status = 'MATCHED'", merchant);
-        accepted(ledger.post(SOURCES + "/" + merchant + "/changes", Map.of("retired", true)));
+        accepted(ledger.post(LedgerClient.SOURCES + "/" + merchant + "/changes", Map.of("retired", true)));
         if (matched != entries) {
             throw new StackFailure(
                     "Only " + matched + " of " + entries + " lines of source " + merchant + " were matched.");
@@ -131,7 +130,9 @@ final class SettlementBench {
         long began = System.nanoTime();
         ledger.createBankSource(source, "EUR", deposits.date().toString(), source);
         accepted(ledger.post(
-                SOURCES + "/" + source + "/imports", "application/xml", HttpRequest.BodyPublishers.ofByteArray(file)));
+                LedgerClient.SOURCES + "/" + source + "/imports",
+                "application/xml",
+                HttpRequest.BodyPublishers.ofByteArray(file)));
         Duration imported = Duration.ofNanos(System.nanoTime() - began);
         String pending =
                 "select count(*) from (select from statement_lines where source = ? and due_at <= now() order by due_at limit 1) l";

@@ -14,7 +14,7 @@ import org.HdrHistogram.Histogram;
  * <p>The refunds are requested while account-service is paused, so that only their compensations are processed during the measurement. The
  * service is paused and not stopped, so that its JVM is equally warm in both parts.
  */
-public final class StormBench {
+final class StormBench {
 
     /** The latency may be this many times higher during the backlog. */
     private static final double LARGEST_RATIO = 1.5;
@@ -30,7 +30,7 @@ public final class StormBench {
     private final Target target;
     private final Consumer<String> out;
 
-    public StormBench(Stack stack, Target target, Consumer<String> out) {
+    StormBench(Stack stack, Target target, Consumer<String> out) {
         this.stack = stack;
         this.target = target;
         this.out = out;
@@ -43,8 +43,8 @@ public final class StormBench {
      * @param refunds number of refunds in the backlog
      * @return whether the p99 latency stayed within the limit
      */
-    public boolean run(int rate, int refunds) {
-        try (var arrivals = new Arrivals(target.bootstrapServers())) {
+    boolean run(int rate, int refunds) {
+        try (var arrivals = new Arrivals(target.system().bootstrapServers())) {
             int orders = refunds / REFUNDS_OF_AN_ORDER;
             out.accept(orders + " orders to be refunded " + REFUNDS_OF_AN_ORDER + " times each");
             var refunded = new Load(Shop.open(target));

@@ -45,7 +45,7 @@ final class SustainedBench {
     void keepBusy(Duration duration, int burst) {
         long begin = System.nanoTime();
         for (Duration passed = Duration.ZERO; passed.compareTo(duration) < 0; ) {
-            try (var arrivals = new Arrivals(target.bootstrapServers())) {
+            try (var arrivals = new Arrivals(system.bootstrapServers())) {
                 Shop shop = Shop.open(target);
                 // Code that runs once per batch gets hot only with small batches.
                 paid(Measurement.atRate(shop, LIGHT_RATE, LIGHT_ROUND, arrivals, out));
@@ -65,7 +65,7 @@ final class SustainedBench {
     boolean run(Duration duration, int burst, int maxRate) throws Exception {
         int rate = Math.min(maxRate, warmUp(duration, burst));
         try (Admin kafka =
-                AdminClients.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrapServers()))) {
+                AdminClients.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, system.bootstrapServers()))) {
             for (; rate > 0; rate = SustainedRun.below(rate)) {
                 if (sustains(rate, duration, kafka)) {
                     return true;
@@ -78,7 +78,7 @@ final class SustainedBench {
 
     /** Also measures a light load and a burst. Returns the first rate to try. */
     private int warmUp(Duration duration, int burst) {
-        try (var arrivals = new Arrivals(target.bootstrapServers())) {
+        try (var arrivals = new Arrivals(system.bootstrapServers())) {
             Shop shop = Shop.open(target);
             out.accept("warm-up: until the stack gets no faster");
             requirePaid(WarmUp.run(shop, arrivals, burst, CLIENTS, out));
@@ -101,7 +101,7 @@ final class SustainedBench {
         out.accept(rate + " orders/s: trying for " + duration.toSeconds() + " s");
         system.inFlight().await(DRAINED);
         var stop = new AtomicBoolean();
-        try (var arrivals = new Arrivals(target.bootstrapServers());
+        try (var arrivals = new Arrivals(system.bootstrapServers());
                 var thread = Executors.newSingleThreadExecutor()) {
             var load = new Load(Shop.open(target));
             var unread = new ArrayList<Long>();
@@ -122,7 +122,7 @@ final class SustainedBench {
             } finally {
                 stop.set(true);
             }
-            long memory = target.residentMemory().byProcess().values().stream().reduce(0L, Long::sum);
+            long memory = target.memory().values().stream().reduce(0L, Long::sum);
             Used used = ProcessorTime.now(system).since(before);
             Measurement measurement = paid(Measurement.of(load, arrivals, out));
             Optional<String> failure = observed(rate, duration, load, arrivals, unread, unreconciled)

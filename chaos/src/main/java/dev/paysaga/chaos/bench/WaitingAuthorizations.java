@@ -5,7 +5,6 @@ import dev.paysaga.cli.processes.Sql;
 import dev.paysaga.sandbox.Books;
 import dev.paysaga.sandbox.SandboxAccount;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +84,7 @@ record WaitingAuthorizations(Databases databases) {
             try (Connection db = databases.administer(service.getKey())) {
                 db.setAutoCommit(false);
                 for (Table table : service.getValue()) {
-                    update(
+                    Sql.update(
                             db,
                             COPY.formatted(table.name(), table.key(), columns(db, table)),
                             ids.toArray(String[]::new),
@@ -94,10 +93,10 @@ record WaitingAuthorizations(Databases databases) {
                             orderId);
                 }
                 if (service.getKey().equals("inventory")) {
-                    update(db, RESERVE, copies, orderId);
+                    Sql.update(db, RESERVE, copies, orderId);
                 }
                 if (service.getKey().equals("account") && original.status() == Books.Status.PROCESSING) {
-                    update(db, SPREAD_POLLS, (Object) ids.toArray(String[]::new));
+                    Sql.update(db, SPREAD_POLLS, (Object) ids.toArray(String[]::new));
                 }
                 db.commit();
             }
@@ -123,14 +122,5 @@ record WaitingAuthorizations(Databases databases) {
 
     private static String columns(Connection db, Table table) throws SQLException {
         return Sql.list(db, COLUMNS, row -> row.getString(1), table.name()).getFirst();
-    }
-
-    private static void update(Connection db, String sql, Object... values) throws SQLException {
-        try (PreparedStatement update = db.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                update.setObject(i + 1, values[i]);
-            }
-            update.executeUpdate();
-        }
     }
 }

@@ -10,10 +10,6 @@ public sealed interface Promise {
     /** When the client received the answer. */
     Instant at();
 
-    /** The order that it concerns; null if there is none, or if the client does not know its id. */
-    @Nullable
-    String orderId();
-
     /**
      * The content of an order.
      *
@@ -41,12 +37,7 @@ public sealed interface Promise {
     record Accepted(Instant at, String orderId, Terms terms) implements Promise {}
 
     /** The broker has acknowledged a request for this order, perhaps several times. */
-    record Requested(Instant at, Terms terms) implements Promise {
-        @Override
-        public @Nullable String orderId() {
-            return null;
-        }
-    }
+    record Requested(Instant at, Terms terms) implements Promise {}
 
     /**
      * The broker has acknowledged a cancellation or a refund. No failover may lose it.
@@ -60,12 +51,7 @@ public sealed interface Promise {
             @Nullable Refund refund) implements Promise {}
 
     /** The order was refused, because its number belongs to another order. */
-    record Conflict(Instant at, Terms refused) implements Promise {
-        @Override
-        public @Nullable String orderId() {
-            return null;
-        }
-    }
+    record Conflict(Instant at, Terms refused) implements Promise {}
 
     /** The status of an order. A paid order is never canceled later, and a canceled one is never paid. */
     record Outcome(Instant at, String orderId, String status, String reason) implements Promise {}
@@ -84,34 +70,14 @@ public sealed interface Promise {
             implements Promise {}
 
     /** The wallet exists. */
-    record Wallet(Instant at, String merchant, String account) implements Promise {
-        @Override
-        public @Nullable String orderId() {
-            return null;
-        }
-    }
+    record Wallet(Instant at, String merchant, String account) implements Promise {}
 
     /** The deposit was posted once. */
-    record Deposit(Instant at, String merchant, String account, String depositNo, long amount) implements Promise {
-        @Override
-        public @Nullable String orderId() {
-            return null;
-        }
-    }
+    record Deposit(Instant at, String merchant, String account, String depositNo, long amount) implements Promise {}
 
     /** The receipt was posted once. */
-    record Receipt(Instant at, String merchant, String sku, String receiptNo, long quantity) implements Promise {
-        @Override
-        public @Nullable String orderId() {
-            return null;
-        }
-    }
+    record Receipt(Instant at, String merchant, String sku, String receiptNo, long quantity) implements Promise {}
 
     /** The account is BLOCKED or CLOSED, and stays so. */
-    record Status(Instant at, String merchant, String account, String status) implements Promise {
-        @Override
-        public @Nullable String orderId() {
-            return null;
-        }
-    }
+    record Status(Instant at, String merchant, String account, String status) implements Promise {}
 }

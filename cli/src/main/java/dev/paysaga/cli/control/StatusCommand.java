@@ -1,7 +1,6 @@
 package dev.paysaga.cli.control;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paysaga.cli.command.PaysagaCommand;
 import dev.paysaga.cli.command.Terminal;
@@ -40,16 +39,7 @@ public final class StatusCommand extends PaysagaCommand {
         ObjectNode root = json.createObjectNode();
         root.put("quiet", allReady && pending.none());
         root.set("pending", json.valueToTree(pending));
-        ArrayNode processes = root.putArray("processes");
-        for (PaymentSystem.State state : states) {
-            ObjectNode process = processes.addObject();
-            process.put("name", state.name());
-            process.put("state", state.state());
-            process.put("pid", state.pid());
-            process.put("port", state.port());
-            process.put("managementPort", state.managementPort());
-            process.put("rssBytes", state.rssBytes());
-        }
+        root.set("processes", json.valueToTree(states));
         root.put(
                 "rssBytes",
                 states.stream().mapToLong(PaymentSystem.State::rssBytes).sum());

@@ -1,5 +1,6 @@
 package dev.paysaga.cli.processes;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
@@ -147,6 +148,7 @@ public interface PaymentSystem {
             long rssBytes) {
 
         /** Whether it is ready to serve. */
+        @JsonIgnore
         public boolean isReady() {
             return state.equals("ready");
         }

@@ -49,14 +49,25 @@ public final class Sql {
 
     public static void each(Connection db, String query, List<?> parameters, Row row) throws SQLException {
         try (PreparedStatement statement = db.prepareStatement(query)) {
-            for (int i = 0; i < parameters.size(); i++) {
-                statement.setObject(i + 1, parameters.get(i));
-            }
+            bind(statement, parameters);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     row.read(rows);
                 }
             }
+        }
+    }
+
+    public static void update(Connection db, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = db.prepareStatement(sql)) {
+            bind(statement, List.of(parameters));
+            statement.executeUpdate();
+        }
+    }
+
+    private static void bind(PreparedStatement statement, List<?> parameters) throws SQLException {
+        for (int i = 0; i < parameters.size(); i++) {
+            statement.setObject(i + 1, parameters.get(i));
         }
     }
 }

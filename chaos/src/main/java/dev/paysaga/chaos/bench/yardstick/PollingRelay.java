@@ -136,11 +136,7 @@ final class PollingRelay implements AutoCloseable {
                 // The service's relay sends these rows again.
                 throw new IllegalStateException("Kafka refused an event", refusal);
             }
-            try (PreparedStatement raise =
-                    connection.prepareStatement("update relay_state set watermark = ?::xid8, updated_at = now()")) {
-                raise.setString(1, oldestRunning);
-                raise.executeUpdate();
-            }
+            Sql.update(connection, "update relay_state set watermark = ?::xid8, updated_at = now()", oldestRunning);
         }
         return rows;
     }

@@ -24,7 +24,7 @@ final class YardstickDatabases {
     /** Creates the database with these tables, and returns its URL. One that an interrupted run has left is dropped. */
     String create(String server, List<ServiceWrites> services) throws SQLException {
         drop(server);
-        onServer(server, "create database " + name);
+        databases.execute(server, "create database " + name);
         String url;
         try (Connection connection = connect(server)) {
             url = connection.getMetaData().getURL();
@@ -33,7 +33,7 @@ final class YardstickDatabases {
             }
         }
         // Writes what the creation and earlier loads have left, so that it does not happen during the measurement.
-        onServer(server, "checkpoint");
+        databases.execute(server, "checkpoint");
         return url;
     }
 
@@ -44,22 +44,14 @@ final class YardstickDatabases {
     }
 
     void drop(String server) throws SQLException {
-        if (exists(server)) {
+        if (databases.number(server, "select count(*) from pg_database where datname = '" + name + "'") > 0) {
             rollBackPrepared(server);
-            onServer(server, "drop database " + name + " with (force)");
+            databases.execute(server, "drop database " + name + " with (force)");
         }
     }
 
     int maxPreparedTransactions(String server) throws SQLException {
-        try (Connection connection = databases.connect(server, "postgres", Databases.ADMINISTRATOR)) {
-            return (int) Sql.number(connection, "select current_setting('max_prepared_transactions')::int");
-        }
-    }
-
-    private boolean exists(String server) throws SQLException {
-        try (Connection connection = databases.connect(server, "postgres", Databases.ADMINISTRATOR)) {
-            return Sql.exists(connection, "select from pg_database where datname = '" + name + "'");
-        }
+        return (int) databases.number(server, "select current_setting('max_prepared_transactions')::int");
     }
 
     /** A database with prepared transactions cannot be dropped, and they can only be ended from inside it. */
@@ -69,12 +61,6 @@ final class YardstickDatabases {
             for (String id : Sql.list(connection, query, row -> row.getString(1))) {
                 Sql.execute(connection, "rollback prepared " + id);
             }
-        }
-    }
-
-    private void onServer(String server, String command) throws SQLException {
-        try (Connection connection = databases.connect(server, "postgres", Databases.ADMINISTRATOR)) {
-            Sql.execute(connection, command);
         }
     }
 }
