@@ -15,7 +15,7 @@ public record OrderRows(
         List<Order> orders,
         List<Refund> refunds,
         List<Reservation> reservations,
-        List<Payment> payments,
+
         List<Transfer> transfers,
         List<CardPaymentItem> cardPayments,
         List<CardPaymentItem.Call> providerCalls,
@@ -125,8 +125,6 @@ public record OrderRows(
             return all.stream().map(units -> units.quantity + " × " + units.sku).collect(Collectors.joining(", "));
         }
     }
-
-    record Payment(boolean card) {}
 
     public record Transfer(
             String kind,

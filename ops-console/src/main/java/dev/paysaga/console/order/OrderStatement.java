@@ -43,11 +43,6 @@ public record OrderStatement(
                 .orElse(null);
     }
 
-    boolean isCard() {
-        return rows("order", OrderRows::orders).anyMatch(order -> order.payment() != null)
-                || rows("account", OrderRows::payments).anyMatch(OrderRows.Payment::card);
-    }
-
     public List<OrderRows.Refund> refunds() {
         return rows("order", OrderRows::refunds).toList();
     }

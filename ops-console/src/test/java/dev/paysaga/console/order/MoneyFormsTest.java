@@ -65,7 +65,6 @@ class MoneyFormsTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
                 true);
         var statement = new OrderStatement(id, List.of(new Reply<>("order", 200, rows, null)), List.of(), List.of());
         var page = new OrderPages.OneContent(

@@ -141,7 +141,7 @@ final class WorkOrderService {
         // start of the saga.
         UUID id = EventIds.derive(order.id(), service, "Resolution/" + EventIds.next(System.currentTimeMillis()), 0);
         try {
-            for (SpecificRecord outcome : commands.executeWithOutcome(id, command, catalog.route(command))) {
+            for (SpecificRecord outcome : commands.execute(id, command, catalog.route(command))) {
                 Map<String, String> refusal = operations.refusal(outcome);
                 if (!refusal.isEmpty()) {
                     Problem problem = staysOpen(find(order.id()), decision);

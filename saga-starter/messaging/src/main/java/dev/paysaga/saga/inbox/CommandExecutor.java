@@ -33,17 +33,12 @@ public final class CommandExecutor {
     }
 
     /**
-     * Executes a command in the caller's transaction.
+     * Executes a command in the caller's transaction, and returns the events that it has published.
      *
      * @param id new for every command; the ids of the announced events derive from it
      * @throws ImpossibleTransition if the command is impossible in the present state; the transaction is to be rolled back
      */
-    public void execute(UUID id, SpecificRecord command, EventRoute route) {
-        executeWithOutcome(id, command, route);
-    }
-
-    /** As {@link #execute}, and returns the events that it has published. */
-    public List<SpecificRecord> executeWithOutcome(UUID id, SpecificRecord command, EventRoute route) {
+    public List<SpecificRecord> execute(UUID id, SpecificRecord command, EventRoute route) {
         var received = new ReceivedEvent(id, command, route.topic(), route.aggregateId(), null);
         var events = new ArrayList<SpecificRecord>();
         participants.forEach(participant -> events.addAll(react(participant, received)));

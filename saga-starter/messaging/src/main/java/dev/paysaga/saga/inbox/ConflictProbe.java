@@ -27,7 +27,7 @@ record ConflictProbe(JdbcOperations jdbc, TransactionOperations transaction) imp
         }
     }
 
-    /** Fails at once, without calling the work, if the transaction has begun with a query, as that of a recovery does. */
+    /** Fails at once, without calling the work, if the transaction has begun with a query, as that of a catch-up does. */
     @Override
     public <T extends @Nullable Object> T execute(TransactionCallback<T> work) {
         return transaction.execute(status -> {

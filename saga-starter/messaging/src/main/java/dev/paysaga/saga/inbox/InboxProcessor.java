@@ -110,7 +110,7 @@ public final class InboxProcessor implements Reprocessor {
         this.newBatch = original.newBatch;
     }
 
-    /** The same processor with other transactions, such as those of a recovery. */
+    /** The same processor with other transactions, such as those of a catch-up. */
     public InboxProcessor in(TransactionOperations other) {
         return new InboxProcessor(this, other, newEvents, false);
     }

@@ -46,10 +46,6 @@ record InboxTable(JdbcOperations jdbc, String consumer) {
         };
     }
 
-    void insert(Collection<InboxRecord> events) {
-        new RoundTrip(jdbc).write(trip -> insertNew(events, trip));
-    }
-
     void delete(Collection<UUID> events) {
         jdbc.update(DELETE, consumer, events.toArray(UUID[]::new));
     }

@@ -199,20 +199,6 @@ final class ParkedEventTable {
                 limit);
     }
 
-    long count(@Nullable Status status, @Nullable String topic, @Nullable String key) {
-        String only = status == null ? null : status.name();
-        return Objects.requireNonNull(jdbc.queryForObject(
-                "select count(*) from parked_events p " + FILTER,
-                Long.class,
-                consumer,
-                only,
-                only,
-                topic,
-                topic,
-                key,
-                key));
-    }
-
     long countWaiting(UUID cause) {
         return Objects.requireNonNull(jdbc.queryForObject(
                 "select count(*) from parked_events where cause_id = ? and closed_at is null", Long.class, cause));

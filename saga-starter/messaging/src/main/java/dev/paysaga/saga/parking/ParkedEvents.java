@@ -280,11 +280,6 @@ public final class ParkedEvents {
         return lot.table().list(status, topic, key, after, limit);
     }
 
-    /** How many events {@link #list(Status, String, String, UUID, int)} has on all its pages. */
-    public long count(@Nullable Status status, @Nullable String topic, @Nullable String key) {
-        return lot.table().count(status, topic, key);
-    }
-
     /** How many events wait behind this one. */
     public long behind(ParkedEvent event) {
         return event.hasKey() && event.status().waits() ? lot.table().countBehind(event) : 0;

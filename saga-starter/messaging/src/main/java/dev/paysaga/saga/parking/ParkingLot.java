@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,6 @@ public final class ParkingLot {
 
     private static final Logger log = LoggerFactory.getLogger(ParkingLot.class);
 
-    private final JdbcOperations jdbc;
     private final ParkedEventTable table;
     private final ParkedEventWorkOrders workOrders;
     private final Set<String> heldBefore = ConcurrentHashMap.newKeySet();
@@ -44,7 +42,6 @@ public final class ParkingLot {
     /** @param consumer the service whose events these are */
     public ParkingLot(
             String consumer, JdbcOperations jdbc, WorkOrders workOrders, Outbox outbox, ParkingAnnouncer announcer) {
-        this.jdbc = jdbc;
         this.table = new ParkedEventTable(jdbc, consumer);
         this.workOrders = new ParkedEventWorkOrders(consumer, table, workOrders, outbox, announcer);
     }
@@ -62,12 +59,6 @@ public final class ParkingLot {
      *
      * @param queues each of them once
      */
-    public Set<Queue> lockWaiting(Collection<Queue> queues) {
-        List<Queue> waiting = new RoundTrip(jdbc).read(trip -> lockWaiting(queues, trip));
-        return new HashSet<>(waiting);
-    }
-
-    /** As {@link #lockWaiting(Collection)}, when this round trip is sent. */
     public Pending<List<Queue>> lockWaiting(Collection<Queue> queues, RoundTrip trip) {
         return queues.isEmpty() ? Pending.of(List.of()) : table.lockWaiting(queues, trip);
     }

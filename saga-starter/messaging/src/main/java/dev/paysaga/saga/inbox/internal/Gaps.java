@@ -21,9 +21,6 @@ public interface Gaps {
             Consumer<List<ConsumerRecord<byte[], byte[]>>> processing,
             @Nullable Consumer<String> topicReplaced);
 
-    /** A group's next offsets, except those that Kafka's present records do not belong to. Its consumers may be disabled. */
-    Map<TopicPartition, Long> validOffsets(String group, Set<String> topics);
-
     /** The positions of one consumer group. */
     interface Watch {
 

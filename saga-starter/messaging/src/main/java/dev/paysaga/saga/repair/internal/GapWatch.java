@@ -24,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,11 +101,6 @@ public final class GapWatch implements Gaps {
         var watch = new GroupWatch(positions, processing, topicReplaced == null, this);
         groups.add(watch);
         return watch;
-    }
-
-    @Override
-    public Map<TopicPartition, Long> validOffsets(String group, Set<String> topics) {
-        return new GroupPositions(group, topics, topic -> {}, this).validOffsets();
     }
 
     boolean isOpen(String topic) {

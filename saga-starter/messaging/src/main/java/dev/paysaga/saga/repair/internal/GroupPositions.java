@@ -124,21 +124,6 @@ final class GroupPositions {
         refusals.put(partition, new Refusal(generation, offset));
     }
 
-    Map<TopicPartition, Long> validOffsets() {
-        Map<TopicPartition, Position> stored = read();
-        Map<String, TopicState> present = states.read(topics);
-        var valid = new HashMap<TopicPartition, Long>();
-        stored.forEach((partition, at) -> {
-            int number = partition.partition();
-            if (!(present.get(partition.topic()) instanceof TopicState state)
-                    || (at.next() <= state.ends().getOrDefault(number, Long.MAX_VALUE)
-                            && Gap.find(Map.of(number, at), Map.of(), state).isEmpty())) {
-                valid.put(partition, at.next());
-            }
-        });
-        return valid;
-    }
-
     /** Returns whether positions have changed. */
     private boolean inspect(
             String topic, Map<Integer, Position> positions, Map<Integer, Refusal> refused, TopicState state) {
