@@ -9,8 +9,6 @@ public final class StatementException extends RuntimeException {
     public static final String CHARSET_EXAMPLES =
             ", such as windows-1252 (Western Europe), windows-1250 (Central Europe) or UTF-8. Then check the names, because a wrong charset can garble them.";
 
-    private static final long serialVersionUID = 1;
-
     public enum Reason {
         UNKNOWN_FORMAT,
         MALFORMED,

@@ -29,8 +29,6 @@ final class Archiver {
 
     /** The server lacks changes that its archive has. */
     static final class WentBack extends IOException {
-        private static final long serialVersionUID = 1;
-
         WentBack(Instant archived) {
             super("This server has gone back in time: its archive has later changes, up to " + archived
                     + ". To get them back, run ./paysaga down --volumes, and then ./paysaga restore."

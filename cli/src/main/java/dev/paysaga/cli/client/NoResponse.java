@@ -5,8 +5,6 @@ import java.time.Duration;
 /** A request was repeated until its time limit, and got no final response. */
 public final class NoResponse extends IllegalStateException {
 
-    private static final long serialVersionUID = 1;
-
     private final Duration serverErrors;
 
     public NoResponse(String message, Duration serverErrors) {

@@ -3,8 +3,6 @@ package dev.paysaga.cli.client;
 /** A service has refused a valid request. */
 public final class UnexpectedAnswer extends IllegalStateException {
 
-    private static final long serialVersionUID = 1;
-
     private final transient Answer answer;
 
     UnexpectedAnswer(Answer answer) {

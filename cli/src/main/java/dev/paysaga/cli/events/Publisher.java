@@ -115,8 +115,6 @@ public final class Publisher implements AutoCloseable {
     /** Not all events were published. The cause is the first failure. */
     static final class Incomplete extends ExecutionException {
 
-        private static final long serialVersionUID = 1;
-
         /** For each event. */
         final transient List<Delivery> deliveries;
 

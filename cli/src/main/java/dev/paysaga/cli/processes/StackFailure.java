@@ -3,8 +3,6 @@ package dev.paysaga.cli.processes;
 /** A failure whose message is shown to the user, without a stack trace. The message tells what to do. */
 public final class StackFailure extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     /** @param message what happened, to which process, and what to do next */
     public StackFailure(String message) {
         super(message);

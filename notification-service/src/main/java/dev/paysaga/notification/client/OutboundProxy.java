@@ -87,8 +87,6 @@ public final class OutboundProxy {
 
     /** The message does not name the proxy, as merchants read it. */
     static final class NoTunnel extends IOException {
-        private static final long serialVersionUID = 1;
-
         NoTunnel(String message) {
             super(message);
         }

@@ -91,8 +91,6 @@ final class PublicAddresses implements DnsResolver, AutoCloseable {
     /** The message does not tell the address: it could reveal names of the internal network. */
     static final class AddressRefused extends UnknownHostException {
 
-        private static final long serialVersionUID = 1;
-
         AddressRefused(String host) {
             super(host + " has an address that is not public");
         }

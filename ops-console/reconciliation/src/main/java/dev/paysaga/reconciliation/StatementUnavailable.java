@@ -3,8 +3,6 @@ package dev.paysaga.reconciliation;
 /** The statement of a service cannot be read, so nothing can be compared. */
 public final class StatementUnavailable extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     StatementUnavailable(String message) {
         super(message);
     }

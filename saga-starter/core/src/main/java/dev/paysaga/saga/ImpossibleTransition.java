@@ -8,8 +8,6 @@ package dev.paysaga.saga;
  */
 public final class ImpossibleTransition extends IllegalStateException {
 
-    private static final long serialVersionUID = 1;
-
     /**
      * @param state the present state, as text for the person on call
      * @param event the event that cannot follow it

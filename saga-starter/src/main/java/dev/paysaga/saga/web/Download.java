@@ -17,8 +17,6 @@ public final class Download {
 
     /** A failure after the first bytes were sent. It must reach the servlet container, which then breaks the connection. */
     public static final class Aborted extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         private Aborted(Exception cause) {
             super("The download is incomplete", cause);
         }

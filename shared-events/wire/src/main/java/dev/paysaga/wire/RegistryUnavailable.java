@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** The schema registry did not answer, answered with an error that can pass, or has lost schemas. Retry until it succeeds. */
 public final class RegistryUnavailable extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     RegistryUnavailable(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** The bytes are no event that can be decoded. Retrying does not help; park the record. */
 public final class UndecodableEvent extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     /** What is wrong, without the details of one record. */
     public enum Fault {
         NOT_AVRO("they are not in Confluent's Avro format"),

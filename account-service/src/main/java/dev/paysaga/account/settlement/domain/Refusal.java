@@ -2,8 +2,6 @@ package dev.paysaga.account.settlement.domain;
 
 /** Why an import, its reversal or a manual match is refused. The message is for the operator, and contains no bank text. */
 public final class Refusal extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public enum Reason {
         MALFORMED,
         NO_STATEMENT,

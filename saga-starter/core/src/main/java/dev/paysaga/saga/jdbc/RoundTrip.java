@@ -60,8 +60,6 @@ public final class RoundTrip {
     /** Fewer rows were changed than expected. */
     public static final class RowsAreMissing extends OptimisticLockingFailureException {
 
-        private static final long serialVersionUID = 1;
-
         RowsAreMissing(String message) {
             super(message);
         }

@@ -127,8 +127,6 @@ final class JoinedTransactions implements AutoCloseable {
     }
 
     static class Jdbc extends JdbcTransactionManager implements Reporting {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
             super.prepareSynchronization(status, definition);
@@ -137,8 +135,6 @@ final class JoinedTransactions implements AutoCloseable {
     }
 
     static class Plain extends DataSourceTransactionManager implements Reporting {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
             super.prepareSynchronization(status, definition);
@@ -147,8 +143,6 @@ final class JoinedTransactions implements AutoCloseable {
     }
 
     static class Jpa extends JpaTransactionManager implements Reporting {
-        private static final long serialVersionUID = 1;
-
         Jpa(Object settings) {
             ReflectionUtils.shallowCopyFieldState(settings, this);
             setJpaPropertyMap(

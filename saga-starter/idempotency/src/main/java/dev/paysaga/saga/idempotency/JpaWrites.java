@@ -109,8 +109,6 @@ final class JpaWrites implements TransactionSynchronization {
     }
 
     private static final class FlushesOfQueries implements SessionEventListener {
-        private static final long serialVersionUID = 1;
-
         private boolean flushing;
         private boolean haveWritten;
 

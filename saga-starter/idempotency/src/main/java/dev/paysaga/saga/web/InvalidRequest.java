@@ -8,8 +8,6 @@ import org.springframework.http.HttpStatus;
 /** 400 {@code invalid-request}: {@code errors} names each wrong field and the reason. */
 public final class InvalidRequest extends Problem {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * @param errors what is wrong; at least one
      * @throws IllegalArgumentException if there is none

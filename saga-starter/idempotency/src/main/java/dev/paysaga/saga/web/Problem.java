@@ -19,8 +19,6 @@ public class Problem extends RuntimeException implements ErrorResponse {
     /** RFC 9457, 3.1.1: a URI that identifies the type of problem and need not lead to a page. */
     static final String TYPE_PREFIX = "urn:paysaga:problem:";
 
-    private static final long serialVersionUID = 1L;
-
     private final String slug;
     private final ProblemDetail body;
     private final HttpHeaders headers = new HttpHeaders();

@@ -20,8 +20,6 @@ record ConflictProbe(JdbcOperations jdbc, TransactionOperations transaction) imp
     /** The work would have committed. */
     static final class Passed extends ConcurrencyFailureException {
 
-        private static final long serialVersionUID = 1;
-
         Passed() {
             super("it conflicts with concurrent transactions");
         }

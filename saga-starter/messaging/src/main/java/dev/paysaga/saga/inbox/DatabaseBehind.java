@@ -7,8 +7,6 @@ import org.apache.kafka.common.TopicPartition;
 /** The database lacks events that the lane has processed, as after a restore from a backup. The lane reads them again. */
 public final class DatabaseBehind extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     private final transient Map<TopicPartition, Long> known;
 
     private final Instant since;

@@ -57,8 +57,6 @@ final class HandlerCall {
     /** It has no cause, because a cause of the database would make it temporary. */
     private static final class TooSlow extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
-
         TooSlow(String message) {
             super(message);
         }

@@ -37,8 +37,6 @@ final class HandlerInvoker {
 
     /** Rolls back the event, also where its cause would otherwise count as a refusal without changes. */
     static final class HandlerFailed extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         HandlerFailed(HandlerMethod method, Throwable cause) {
             super(method + ": " + cause, cause);
         }

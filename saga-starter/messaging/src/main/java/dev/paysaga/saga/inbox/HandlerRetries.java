@@ -38,8 +38,6 @@ final class HandlerRetries {
 
     /** Its message is the reason that health shows. */
     static final class EventStalled extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         EventStalled(String reason, Throwable cause) {
             super(reason, cause);
         }

@@ -410,8 +410,6 @@ public final class InboxProcessor implements Reprocessor {
     /** A parked event was redriven, and its bytes are still no event. */
     private static final class StillUndecodable extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
-
         final @Nullable String shared;
 
         StillUndecodable(String message, @Nullable String shared) {

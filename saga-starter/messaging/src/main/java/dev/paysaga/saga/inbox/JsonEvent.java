@@ -15,8 +15,6 @@ record JsonEvent(String type, @Nullable Object value) implements SpecificRecord 
 
     /** A record that cannot be read as a JSON event. */
     static final class Invalid extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         Invalid(String message) {
             super(message, null, false, false);
         }

@@ -6,8 +6,6 @@ import java.util.UUID;
 /** Reactions failed other than by refusing their event. Their transaction is to be rolled back: the state may be half changed. */
 final class UnexpectedFailures extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     private final transient Map<UUID, Throwable> byEvent;
 
     UnexpectedFailures(Map<UUID, Throwable> byEvent) {

@@ -3,8 +3,6 @@ package dev.paysaga.saga.parking;
 /** This replica has no handler for an event that the service has had one for. The event is held until a replica has it. */
 public final class MissingHandler extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
-
     private final String handler;
     private final String type;
 

@@ -135,8 +135,6 @@ final class WaitableSocket extends Socket {
     /** Has no stack trace: it is thrown for each non-blocking read without input, and the driver drops it. */
     private static final class NoInput extends SocketTimeoutException {
 
-        private static final long serialVersionUID = 1;
-
         @Override
         public synchronized Throwable fillInStackTrace() {
             return this;
