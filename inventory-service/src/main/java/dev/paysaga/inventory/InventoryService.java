@@ -9,7 +9,6 @@ import dev.paysaga.saga.Names;
 import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
 import java.time.Duration;
-import java.util.Objects;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -38,13 +37,13 @@ public final class InventoryService {
     public Receipt receive(String merchantId, String receiptNo, String sku, long quantity, String actor) {
         String storedSku = stock.resolveSku(merchantId, sku);
         String storedNo = stock.resolveReceiptNo(merchantId, receiptNo);
-        Receipt stored = Objects.requireNonNull(transaction.execute(status -> {
+        Receipt stored = transaction.execute(status -> {
             if (stock.insertReceipt(merchantId, storedNo, storedSku, quantity, actor)
                     && !stock.addToShelf(merchantId, storedSku, quantity)) {
                 throw tooManyUnits();
             }
             return stock.receipt(merchantId, storedNo).orElseThrow();
-        }));
+        });
         if (!stored.sku().equals(storedSku) || stored.quantity() != quantity) {
             throw Problem.of(
                             HttpStatus.CONFLICT,
@@ -68,12 +67,12 @@ public final class InventoryService {
             String merchantId, String adjustmentNo, String sku, long quantity, String reason, String actor) {
         String storedNo = Names.normalized(adjustmentNo);
         String storedSku = stock.resolveSku(merchantId, sku);
-        Adjustment stored = Objects.requireNonNull(transaction.execute(status -> {
+        Adjustment stored = transaction.execute(status -> {
             if (stock.insertAdjustment(merchantId, storedNo, storedSku, quantity, reason, actor)) {
                 adjustShelf(merchantId, storedSku, quantity);
             }
             return stock.adjustment(merchantId, storedNo);
-        }));
+        });
         if (!stored.sku().equals(storedSku)
                 || stored.quantity() != quantity
                 || !stored.reason().equals(reason)) {
@@ -97,7 +96,7 @@ public final class InventoryService {
      * @return how many work orders were opened
      */
     public int openWorkOrders(Duration age, Duration cardAge, int limit) {
-        return Objects.requireNonNull(transaction.execute(status -> workOrders.openOverdue(age, cardAge, limit)));
+        return transaction.execute(status -> workOrders.openOverdue(age, cardAge, limit));
     }
 
     private void adjustShelf(String merchantId, String sku, long quantity) {

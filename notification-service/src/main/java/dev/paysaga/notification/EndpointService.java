@@ -19,7 +19,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -94,7 +93,7 @@ public final class EndpointService {
 
     /** Makes an endpoint with a secret, or changes it. */
     public Stored put(String merchantId, String name, Settings wanted, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             endpoints.lockMerchant(merchantId);
             Optional<Endpoint> known = endpoints.lock(merchantId, name);
             if (known.isPresent()) {
@@ -119,7 +118,7 @@ public final class EndpointService {
             headers.replace(id, wanted.headers());
             log(id, actor, "created");
             return new Stored(get(merchantId, name), secrets.of(id).getFirst().text());
-        }));
+        });
     }
 
     /**
@@ -127,7 +126,7 @@ public final class EndpointService {
      * may be mistyped or its secret lost. Any other would let one operator divert a shop's webhooks.
      */
     public Stored setUp(String merchantId, Settings wanted, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             endpoints.lockMerchant(merchantId);
             if (!mayBeSetUp(merchantId)) {
                 throw Problem.of(
@@ -143,7 +142,7 @@ public final class EndpointService {
             Endpoint enabled = enable(merchantId, Endpoint.DEFAULT, actor);
             return new Stored(
                     enabled, secrets.of(enabled.endpointId()).getFirst().text());
-        }));
+        });
     }
 
     public boolean mayBeSetUp(String merchantId) {
@@ -176,11 +175,11 @@ public final class EndpointService {
 
     /** The secrets that sign now, newest first. Who reads them is recorded. */
     public List<Secret> readSecrets(String merchantId, String name, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Endpoint endpoint = lock(merchantId, name);
             log(endpoint.endpointId(), actor, "secrets read");
             return secrets.of(endpoint.endpointId());
-        }));
+        });
     }
 
     /** The names of the endpoint's own headers, sorted. */
@@ -209,19 +208,19 @@ public final class EndpointService {
     }
 
     public Endpoint enable(String merchantId, String name, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Endpoint endpoint = lock(merchantId, name);
             if (!endpoint.isEnabled()) {
                 endpoints.enable(endpoint.endpointId());
                 log(endpoint.endpointId(), actor, "enabled");
             }
             return get(merchantId, name);
-        }));
+        });
     }
 
     /** Ends all sending. What waits, and what comes, is held until it is recovered. */
     public Endpoint disable(String merchantId, String name, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Endpoint endpoint = lock(merchantId, name);
             if (endpoint.isEnabled()) {
                 endpoints.disable(endpoint.endpointId(), EndpointStore.BY_REQUEST);
@@ -229,7 +228,7 @@ public final class EndpointService {
                 log(endpoint.endpointId(), actor, "disabled");
             }
             return get(merchantId, name);
-        }));
+        });
     }
 
     /** Sends {@code webhook.ping} now, once, also to a disabled endpoint. */

@@ -6,7 +6,6 @@ import dev.paysaga.saga.approval.Allowances;
 import dev.paysaga.saga.approval.ApprovableRequest;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -43,8 +42,8 @@ public final class SetUpApprovals implements ApprovableRequest<SetUpApprovals.Se
         String detail = "All webhooks of the merchant " + request.merchantId() + " would go to " + request.url()
                 + ". Approve only if that address is the merchant's own. " + actor
                 + " must then repeat the set-up within 24 hours.";
-        return Optional.of(Objects.requireNonNull(transaction.execute(status ->
-                proposals.open(this, request, new Stake("", 0), detail, actor).workOrderId())));
+        return Optional.of(transaction.execute(status ->
+                proposals.open(this, request, new Stake("", 0), detail, actor).workOrderId()));
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.suspense.SuspendedLines;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.web.Problem;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
@@ -190,6 +189,6 @@ public final class AccountService {
     }
 
     private <T> T inTransaction(Supplier<T> work) {
-        return Objects.requireNonNull(transaction.execute(status -> work.get()));
+        return transaction.execute(status -> work.get());
     }
 }

@@ -52,7 +52,7 @@ class AllowanceApi {
             throw new InvalidRequest("amount", "must be from 1 to the limit");
         }
         var stake = new Stake(use.currency(), use.amount());
-        return Objects.requireNonNull(transaction.execute(status ->
-                new AllowanceResult(allowances.tryUseElsewhere(decisionId, caller.subject(), stake, use.limit()))));
+        return transaction.execute(status ->
+                new AllowanceResult(allowances.tryUseElsewhere(decisionId, caller.subject(), stake, use.limit())));
     }
 }

@@ -8,7 +8,6 @@ import dev.paysaga.account.shared.AccountProperties;
 import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.web.Problem;
 import java.time.Duration;
-import java.util.Objects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -42,7 +41,7 @@ final class PayerService {
 
     /** Also adds the reference to an existing wallet without one, unless it is closed: a repeated request must not undo an erasure. */
     AccountBalance open(Account wanted, String payerRef) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             service.open(wanted);
             Account wallet = accounts.lock(wanted.key()).orElseThrow();
             if (wallet.status() != Account.Status.CLOSED
@@ -55,11 +54,11 @@ final class PayerService {
                         .with("accountId", wanted.accountId());
             }
             return accounts.withBalance(wallet);
-        }));
+        });
     }
 
     Erasure erase(String merchantId, String accountId, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Account account =
                     accounts.lock(service.find(merchantId, accountId).key()).orElseThrow();
             String refusal = Erasure.refusal(account, payers.openWorkOrders(account.key()));
@@ -71,7 +70,7 @@ final class PayerService {
                                 + ". An erasure needs a closed, empty wallet without open work orders.");
             }
             return payers.erase(account, actor);
-        }));
+        });
     }
 
     @Bean

@@ -8,7 +8,6 @@ import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.saga.suspension.internal.Suspensions;
 import dev.paysaga.saga.web.Problem;
-import java.util.Objects;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -44,7 +43,7 @@ final class WithdrawalService {
      * @throws Problem if the wallet refuses it, or the number was used for another withdrawal
      */
     Withdrawal withdraw(String merchantId, String accountId, String withdrawalNo, long amount, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Account wallet = accounts.find(merchantId, accountId);
             Transfer transfer = Transfer.withdrawal(wallet, withdrawalNo, amount);
             if (withdrawals.insert(transfer.id(), withdrawalNo, actor)) {
@@ -65,6 +64,6 @@ final class WithdrawalService {
                                 + ". Use another withdrawalNo for other money.");
             }
             return stored;
-        }));
+        });
     }
 }

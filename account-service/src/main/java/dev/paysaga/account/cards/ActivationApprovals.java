@@ -5,7 +5,6 @@ import dev.paysaga.saga.approval.ApprovableRequest;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
 import dev.paysaga.saga.web.Caller;
-import java.util.Objects;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -43,8 +42,8 @@ final class ActivationApprovals implements ApprovableRequest<ActivationApprovals
                 + account.provider() + " account " + account.externalId()
                 + ". Approve only if the provider's dashboard shows this id for the merchant's own account.";
         var request = new Activation(account.providerAccountId());
-        return Objects.requireNonNull(transaction.execute(status ->
-                proposals.open(this, request, new Stake("", 0), detail, actor).workOrderId()));
+        return transaction.execute(status ->
+                proposals.open(this, request, new Stake("", 0), detail, actor).workOrderId());
     }
 
     @Override

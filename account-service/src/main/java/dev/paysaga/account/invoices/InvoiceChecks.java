@@ -11,7 +11,6 @@ import dev.paysaga.saga.workorder.WorkOrderAnnouncer;
 import dev.paysaga.wire.Operations;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -55,7 +54,7 @@ public final class InvoiceChecks {
     public void run() {
         PeriodicTask.drain(
                 BATCH_SIZE,
-                limit -> Objects.requireNonNull(transaction.execute(status -> {
+                limit -> transaction.execute(status -> {
                     lock();
                     List<String> due = jdbc.sql(TAKE_DUE)
                             .param(limit)
@@ -65,7 +64,7 @@ public final class InvoiceChecks {
                         invoices.withShares(due).forEach(this::check);
                     }
                     return due.size();
-                })));
+                }));
     }
 
     /** Keeps the checks of other replicas out until the caller's transaction ends. */

@@ -3,7 +3,6 @@ package dev.paysaga.account.ledger;
 import static dev.paysaga.account.ledger.SqlConstants.KINDS_WITHOUT_MOVEMENT;
 
 import dev.paysaga.account.ledger.domain.Account;
-import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -76,7 +75,7 @@ public final class BalanceRollup {
         boolean changed = false;
         Batch batch;
         do {
-            batch = Objects.requireNonNull(transaction.execute(status -> tryLock() ? rollUp(batchSize) : Batch.NONE));
+            batch = transaction.execute(status -> tryLock() ? rollUp(batchSize) : Batch.NONE);
             changed |= batch.written() > 0;
         } while (batch.moreToCome());
         return changed;

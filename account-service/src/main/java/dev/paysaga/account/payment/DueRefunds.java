@@ -13,7 +13,6 @@ import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -53,13 +52,13 @@ public final class DueRefunds {
      * @return how many were tried; more may be due if it is the limit
      */
     public int retry(int limit) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             List<DueRefund> due = store.lockDueRefunds(limit);
             if (!due.isEmpty()) {
                 retry(due);
             }
             return due.size();
-        }));
+        });
     }
 
     private void retry(List<DueRefund> due) {

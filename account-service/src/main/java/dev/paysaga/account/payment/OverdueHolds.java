@@ -11,7 +11,6 @@ import dev.paysaga.saga.state.Actor;
 import dev.paysaga.saga.state.Cause;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -51,13 +50,13 @@ public final class OverdueHolds {
      * @return how many holds were overdue; there may be more if it is the limit
      */
     public int openWorkOrders(int limit) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             List<UUID> overdue = store.lockOverdueHolds(properties.holdOverdue(), cards.holdOverdue(), limit);
             if (!overdue.isEmpty()) {
                 openWorkOrders(overdue);
             }
             return overdue.size();
-        }));
+        });
     }
 
     private void openWorkOrders(List<UUID> overdue) {

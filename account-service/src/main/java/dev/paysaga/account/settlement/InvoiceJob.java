@@ -10,7 +10,6 @@ import dev.paysaga.events.LineShares;
 import dev.paysaga.saga.PeriodicTask;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -73,7 +72,7 @@ public final class InvoiceJob {
     public void run() {
         PeriodicTask.drain(
                 BATCH_SIZE,
-                limit -> Objects.requireNonNull(transaction.execute(status -> {
+                limit -> transaction.execute(status -> {
                     checks.lock();
                     List<Unshared> taken = jdbc.sql(TAKE)
                             .param(limit)
@@ -81,7 +80,7 @@ public final class InvoiceJob {
                             .list();
                     taken.forEach(this::share);
                     return taken.size();
-                })));
+                }));
         checks.run();
     }
 

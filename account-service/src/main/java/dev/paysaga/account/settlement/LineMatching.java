@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -171,7 +170,7 @@ public final class LineMatching {
 
     private <T> T paced(Function<Instant, T> work) {
         var pace = new BackgroundPace(properties.pauseFactor());
-        T result = Objects.requireNonNull(transaction.execute(status -> work.apply(matches.lock())));
+        T result = transaction.execute(status -> work.apply(matches.lock()));
         pace.pause();
         return result;
     }

@@ -38,7 +38,7 @@ final class ManualMatches {
     /** @param dryRun checks the match without storing it */
     MatchResult match(ManualMatch match, String actor, boolean dryRun) {
         try {
-            return Objects.requireNonNull(transaction.execute(status -> {
+            return transaction.execute(status -> {
                 Instant now = matches.lock();
                 ManualMatch.Outcome outcome =
                         match.decide(lines.find(match.lines()), expected.find(match.transfers()), sources.list(), now);
@@ -55,7 +55,7 @@ final class ManualMatches {
                             .forEach(id -> matches.recordManual(id, actor, match.note()));
                 }
                 return outcome.result();
-            }));
+            });
         } catch (Refusal refusal) {
             throw Refusals.problem(refusal);
         } catch (OptimisticLockingFailureException e) {

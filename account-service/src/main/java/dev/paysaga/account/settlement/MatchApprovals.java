@@ -7,7 +7,6 @@ import dev.paysaga.saga.approval.Allowances;
 import dev.paysaga.saga.approval.ApprovableRequest;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
-import java.util.Objects;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -30,7 +29,7 @@ final class MatchApprovals implements ApprovableRequest<ManualMatch> {
 
     /** The dry run's lock lasts until the transaction ends, so the amount cannot change after its comparison with the limit. */
     Submitted<MatchResult> match(ManualMatch match, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             allowances.lock(actor);
             MatchResult planned = matches.match(match, actor, true);
             var stake = new Stake(planned.currency(), planned.amount());
@@ -42,7 +41,7 @@ final class MatchApprovals implements ApprovableRequest<ManualMatch> {
                     + match.note();
             return new Submitted<>(
                     planned, proposals.open(this, match, stake, detail, actor).workOrderId());
-        }));
+        });
     }
 
     @Override

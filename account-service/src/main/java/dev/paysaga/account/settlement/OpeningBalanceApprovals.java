@@ -7,7 +7,6 @@ import dev.paysaga.saga.approval.ApprovableRequest;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
 import dev.paysaga.saga.web.Problem;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +41,12 @@ final class OpeningBalanceApprovals implements ApprovableRequest<OpeningBalanceA
     }
 
     Submitted<Source> create(Source wanted, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             allowances.lock(actor);
             Source empty = wanted.withOpeningBalance(0);
             boolean waits = !sources.list().contains(wanted) && !useAllowance(empty, wanted, actor);
             return submit(sources.create(waits ? empty : wanted, actor), wanted.openingBalance(), actor);
-        }));
+        });
     }
 
     Submitted<Source> change(String name, UnaryOperator<Source> change, String actor) {
@@ -57,10 +56,10 @@ final class OpeningBalanceApprovals implements ApprovableRequest<OpeningBalanceA
             balance.set(wanted.openingBalance());
             return useAllowance(before, wanted, actor) ? wanted : wanted.withOpeningBalance(before.openingBalance());
         };
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             allowances.lock(actor);
             return submit(sources.change(name, allowed, actor), balance.get(), actor);
-        }));
+        });
     }
 
     private boolean useAllowance(Source before, Source wanted, String actor) {

@@ -11,7 +11,6 @@ import dev.paysaga.saga.web.InvalidRequest;
 import dev.paysaga.saga.web.Problem;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.springframework.http.HttpStatus;
@@ -83,14 +82,14 @@ public final class SourceService {
     }
 
     Source change(String name, UnaryOperator<Source> change, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Source before = sources.lock(get(name).name()).orElseThrow();
             Source after = change.apply(before);
             if (!after.equals(before)) {
                 update(before, after, actor);
             }
             return after;
-        }));
+        });
     }
 
     /** Locks a source for an import, in the caller's transaction. */

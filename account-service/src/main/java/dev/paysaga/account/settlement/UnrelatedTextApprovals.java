@@ -44,15 +44,14 @@ final class UnrelatedTextApprovals implements ApprovableRequest<UnrelatedTextApp
                 .filter(stored -> stored.name().equals(wanted.name()))
                 .flatMap(stored -> stored.unrelatedTexts().stream())
                 .toList();
-        return Objects.requireNonNull(transaction.execute(
-                status -> propose(balances.create(allowed(wanted, approved, withheld), actor), withheld, actor)));
+        return transaction.execute(
+                status -> propose(balances.create(allowed(wanted, approved, withheld), actor), withheld, actor));
     }
 
     Submitted<Source> change(String name, UnaryOperator<Source> change, String actor) {
         var withheld = new ArrayList<String>();
         UnaryOperator<Source> allowed = before -> allowed(change.apply(before), before.unrelatedTexts(), withheld);
-        return Objects.requireNonNull(
-                transaction.execute(status -> propose(balances.change(name, allowed, actor), withheld, actor)));
+        return transaction.execute(status -> propose(balances.change(name, allowed, actor), withheld, actor));
     }
 
     /** @param withheld receives the texts that need an approval */

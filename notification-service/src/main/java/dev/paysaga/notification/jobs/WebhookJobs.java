@@ -9,7 +9,6 @@ import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.PeriodicTask.FirstRun;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +33,7 @@ final class WebhookJobs {
     PeriodicTask failingEndpointsTask(
             FailingEndpoints failing, DeliveryService deliveries, TransactionOperations transaction) {
         return new PeriodicTask("failing-endpoints", Duration.ofSeconds(30), FirstRun.AFTER_START, () -> {
-            List<UUID> disabled = Objects.requireNonNull(transaction.execute(status -> failing.disable()));
+            List<UUID> disabled = transaction.execute(status -> failing.disable());
             disabled.forEach(endpoint -> log.warn("Webhook endpoint {} has failed for days and is disabled", endpoint));
             transaction.executeWithoutResult(status -> failing.reviewBacklogs(MOST_WAITING));
             transaction.executeWithoutResult(status -> deliveries.recoverNotifyUrls());

@@ -10,7 +10,6 @@ import dev.paysaga.saga.web.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -184,6 +183,6 @@ final class OperatorService {
     }
 
     private <T> T inTransaction(Supplier<T> work) {
-        return Objects.requireNonNull(transaction.execute(status -> work.get()));
+        return transaction.execute(status -> work.get());
     }
 }

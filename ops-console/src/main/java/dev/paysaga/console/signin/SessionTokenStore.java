@@ -1,7 +1,6 @@
 package dev.paysaga.console.signin;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
@@ -54,7 +53,7 @@ final class SessionTokenStore {
             String session, SecretKey key, SessionTokens old, UnaryOperator<SessionTokens> issuer) {
         refreshing.lock();
         try {
-            return Objects.requireNonNull(transaction.execute(status -> {
+            return transaction.execute(status -> {
                 Optional<SessionTokens> stored = read(SELECT + " for update", session, key);
                 if (!stored.equals(Optional.of(old))) {
                     return stored;
@@ -62,7 +61,7 @@ final class SessionTokenStore {
                 SessionTokens fresh = issuer.apply(old);
                 save(session, key, fresh);
                 return Optional.of(fresh);
-            }));
+            });
         } finally {
             refreshing.unlock();
         }

@@ -5,7 +5,6 @@ import dev.paysaga.saga.ops.AccessRevocation.Report;
 import dev.paysaga.saga.web.Caller;
 import dev.paysaga.saga.web.InvalidRequest;
 import java.util.ArrayList;
-import java.util.Objects;
 import org.springframework.http.MediaType;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.transaction.support.TransactionOperations;
@@ -37,11 +36,11 @@ class AccessRevocationApi {
         if (request.subjects().isEmpty()) {
             throw new InvalidRequest("subjects", "is required");
         }
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             var credentials = new ArrayList<>(approvals.rejectAllOf(request.subjects(), caller.subject()));
             Report seen = secrets.revoke(request, caller.subject());
             credentials.addAll(seen.credentials());
             return new Report(credentials, seen.subjects());
-        }));
+        });
     }
 }

@@ -16,7 +16,6 @@ import dev.paysaga.wire.Operations.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ final class ApprovalService {
 
     /** @return the work order; it is open if the decision was only proposed */
     WorkOrder resolveOrPropose(UUID id, Decision decision, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             WorkOrder order = service.find(id);
             if (allowances.areLimited() && stake(order, decision) != null) {
                 proposals.lock(id);
@@ -66,12 +65,12 @@ final class ApprovalService {
             service.requireSameSubject(order, decision);
             proposals.propose(id, decision, stake, actor);
             return order;
-        }));
+        });
     }
 
     /** Executes the proposal in the proposer's name, once. If that fails, it stays pending. */
     WorkOrder approve(UUID id, UUID proposalId, String reviewer, @Nullable String note) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Proposal proposal = lock(id, proposalId);
             if (proposal.proposer().equals(reviewer)) {
                 throw Problem.of(
@@ -85,12 +84,12 @@ final class ApprovalService {
                 execute(order, proposal, reviewer);
             }
             return service.find(id);
-        }));
+        });
     }
 
     /** A work order that was opened only for the proposal closes with it. */
     WorkOrder reject(UUID id, UUID proposalId, String reviewer, @Nullable String note) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Proposal proposal = lock(id, proposalId);
             if (proposal.status() != Status.REJECTED) {
                 WorkOrder order = requirePending(proposal);
@@ -100,7 +99,7 @@ final class ApprovalService {
                 }
             }
             return service.find(id);
-        }));
+        });
     }
 
     /** Rejects the pending proposals of these subjects, in the caller's transaction. */

@@ -72,7 +72,7 @@ final class WorkOrderService {
      * @throws Problem if there is none, if it was resolved otherwise, or if the decision cannot be carried out
      */
     WorkOrder resolve(UUID id, Decision decision, String actor) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             WorkOrder order = find(id);
             requireSameSubject(order, decision);
             if (order.isOpen()) {
@@ -80,7 +80,7 @@ final class WorkOrderService {
                 order = find(id);
             }
             return requireResolvedBy(order, decision);
-        }));
+        });
     }
 
     /** The errors of a decision that do not depend on its work order. */

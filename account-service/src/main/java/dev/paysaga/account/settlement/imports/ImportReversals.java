@@ -14,7 +14,6 @@ import dev.paysaga.account.settlement.domain.Source;
 import dev.paysaga.saga.web.Problem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -42,7 +41,7 @@ final class ImportReversals {
     /** @param dryRun checks the reversal without storing it */
     ReversalResult reverse(ImportReversal reversal, String actor, boolean dryRun) {
         try {
-            return Objects.requireNonNull(transaction.execute(status -> run(reversal, actor, dryRun)));
+            return transaction.execute(status -> run(reversal, actor, dryRun));
         } catch (Refusal refusal) {
             throw Refusals.problem(refusal);
         } catch (OptimisticLockingFailureException e) {

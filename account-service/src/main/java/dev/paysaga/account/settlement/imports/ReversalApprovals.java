@@ -8,7 +8,6 @@ import dev.paysaga.saga.approval.Allowances;
 import dev.paysaga.saga.approval.ApprovableRequest;
 import dev.paysaga.saga.approval.Proposals;
 import dev.paysaga.saga.approval.Stake;
-import java.util.Objects;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -30,7 +29,7 @@ final class ReversalApprovals implements ApprovableRequest<ImportReversal> {
     }
 
     Submitted<ReversalResult> reverse(ImportReversal reversal, String actor, boolean dryRun) {
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             allowances.lock(actor);
             ReversalResult planned = reversals.reverse(reversal, actor, true);
             if (dryRun) {
@@ -47,7 +46,7 @@ final class ReversalApprovals implements ApprovableRequest<ImportReversal> {
             return new Submitted<>(
                     planned,
                     proposals.open(this, reversal, stake, detail, actor).workOrderId());
-        }));
+        });
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
@@ -116,7 +115,7 @@ final class StatementImports {
     private ImportResult store(
             Request request, Source source, StatementFiles.Result files, LocalDate today, BackgroundPace pace) {
         SourceStatement.Selection own = SourceStatement.select(source, files.files(), request.closing(), today);
-        return Objects.requireNonNull(transaction.execute(status -> {
+        return transaction.execute(status -> {
             Source locked = sources.lockActive(source.name());
             boolean known = store.isKnownFile(locked, files.sha256());
             var run = new ImportRun(store, locked, request.dryRun(), pace::pause);
@@ -126,6 +125,6 @@ final class StatementImports {
                 own.statements().forEach(run::addProvider);
             }
             return run.finishFile(files, known, own.otherAccounts(), request.allSkipped(), request.actor());
-        }));
+        });
     }
 }

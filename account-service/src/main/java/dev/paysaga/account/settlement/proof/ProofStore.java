@@ -79,12 +79,12 @@ final class ProofStore {
     ProofOfCash read(@Nullable LocalDate date) {
         ZoneId zone = dates.zone();
         boolean ended = date != null && dates.hasEnded(date, zone);
-        return Objects.requireNonNull(snapshot.execute(status -> {
+        return snapshot.execute(status -> {
             jdbc.sql("set transaction isolation level repeatable read, read only")
                     .update();
             jdbc.sql("set local jit = off").update();
             return date == null ? present(zone) : dated(date, zone, ended);
-        }));
+        });
     }
 
     private ProofOfCash present(ZoneId zone) {
