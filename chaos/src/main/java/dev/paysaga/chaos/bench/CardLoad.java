@@ -13,7 +13,6 @@ import dev.paysaga.events.Topics;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.TestCard;
 import dev.paysaga.sandbox.TestMethod;
-import dev.paysaga.wire.ConfluentWire;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,11 +57,7 @@ final class CardLoad implements AutoCloseable {
                     merchant.id(),
                     SandboxConnection.connect(system, merchant.id()).account());
         }
-        var tail = new Tail(
-                ConfluentWire.of(system.registryUrl()),
-                system.bootstrapServers(),
-                List.of(Topics.ACCOUNT_EVENTS, Topics.ORDER_EVENTS),
-                false);
+        var tail = Tail.ofNew(system, List.of(Topics.ACCOUNT_EVENTS, Topics.ORDER_EVENTS));
         reader = CompletableFuture.runAsync(
                 () -> {
                     try (tail) {

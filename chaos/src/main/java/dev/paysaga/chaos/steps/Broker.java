@@ -3,7 +3,6 @@ package dev.paysaga.chaos.steps;
 import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.wire.ConfluentWire;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ final class Broker implements AutoCloseable {
     private final Map<String, Tail.Seen> records = new HashMap<>();
 
     Broker(PaymentSystem system) {
-        tail = new Tail(ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), PaymentSaga.topics(), false);
+        tail = Tail.ofNew(system, PaymentSaga.topics());
         admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, system.bootstrapServers()));
     }
 

@@ -7,7 +7,6 @@ import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.cli.processes.StackFailure;
 import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.wire.ConfluentWire;
 import dev.paysaga.wire.RegistryUnavailable;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +50,7 @@ public final class NarrateCommand extends PaysagaCommand {
         Instant end = Instant.now().plus(Duration.ofMinutes(5));
         while (true) {
             try {
-                return new Tail(
-                        ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), PaymentSaga.topics(), false);
+                return Tail.ofNew(system, PaymentSaga.topics());
             } catch (IllegalArgumentException | KafkaException e) {
                 if (Instant.now().isAfter(end)) {
                     throw new StackFailure("Cannot read from Kafka: " + e.getMessage(), e);

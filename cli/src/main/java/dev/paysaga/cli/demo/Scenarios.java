@@ -130,7 +130,8 @@ final class Scenarios implements AutoCloseable {
         if (system instanceof Stack) {
             outcomes.add(toldByWebhook());
         }
-        outcomes.addAll(List.of(accountKilled(), captureResponseLost(), orderDatabaseKilled(), kafkaKilled()));
+        outcomes.addAll(
+                List.of(accountKilled(), captureResponseLost(), killedInMidFlow("order-db"), killedInMidFlow("kafka")));
         return outcomes;
     }
 
@@ -273,17 +274,7 @@ final class Scenarios implements AutoCloseable {
         });
     }
 
-    /** Orders are accepted while the broker is down, and continue when it runs again. */
-    public Outcome kafkaKilled() {
-        return killedInMidFlow("kafka");
-    }
-
-    /** The client repeats requests without an answer, with the same key. */
-    public Outcome orderDatabaseKilled() {
-        return killedInMidFlow("order-db");
-    }
-
-    /** Many orders while a process is killed and started again. */
+    /** Many orders while a process is killed and started again. Clients repeat unanswered requests with the same key. */
     public Outcome killedInMidFlow(String process) {
         return play(process + " killed in mid-flow, " + BURST + " orders in flight", (merchant, checks) -> {
             var orderIds = ConcurrentHashMap.<String>newKeySet();

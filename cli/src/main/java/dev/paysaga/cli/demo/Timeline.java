@@ -5,7 +5,6 @@ import dev.paysaga.cli.events.Tail;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.events.PaymentSaga;
-import dev.paysaga.wire.ConfluentWire;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,8 +32,7 @@ final class Timeline implements AutoCloseable {
 
     Timeline(PaymentSystem system, PrintStream out) {
         this.out = out;
-        this.tail = new Tail(
-                ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), PaymentSaga.topics(), false);
+        this.tail = Tail.ofNew(system, PaymentSaga.topics());
         this.thread = Thread.ofPlatform().name("timeline").daemon().start(this::consume);
     }
 
@@ -70,15 +68,8 @@ final class Timeline implements AutoCloseable {
 
     /** Waits until an event of an order has arrived. */
     boolean awaitEvent(String orderId, String type, Duration atMost) {
-        return Await.holds(atMost, () -> count(orderId, record -> record.type().equals(type)) > 0);
-    }
-
-    /** The number of events of an order that have arrived. */
-    long count(String orderId, Predicate<Tail.Seen> which) {
-        return seen.stream()
-                .filter(record -> orderId.equals(record.key()))
-                .filter(which)
-                .count();
+        return Await.holds(
+                atMost, () -> countAll(Set.of(orderId), record -> record.type().equals(type)) > 0);
     }
 
     /** The number of events of these orders that have arrived. */

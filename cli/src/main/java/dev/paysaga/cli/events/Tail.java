@@ -1,5 +1,6 @@
 package dev.paysaga.cli.events;
 
+import dev.paysaga.cli.processes.PaymentSystem;
 import dev.paysaga.events.PaymentSaga;
 import dev.paysaga.events.Topics;
 import dev.paysaga.wire.CloudEventHeaders;
@@ -42,6 +43,11 @@ public final class Tail implements AutoCloseable {
     private final @Nullable ConfluentWire wire;
     private final byte @Nullable [] key;
     private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
+
+    /** Reads what a running system publishes to these topics from now on. */
+    public static Tail ofNew(PaymentSystem system, Collection<String> topics) {
+        return new Tail(ConfluentWire.of(system.registryUrl()), system.bootstrapServers(), topics, false);
+    }
 
     /**
      * Starts at the end of the topics.
