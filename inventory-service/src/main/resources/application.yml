@@ -18,6 +18,7 @@ server:
 management:
   server.port: 9082
   endpoints.web.exposure.include: health,info,prometheus,compensations
+  endpoint.compensations.access: unrestricted
   # The console counts restarts by the process's start time.
   info.process.enabled: true
   endpoint.health.probes.enabled: true

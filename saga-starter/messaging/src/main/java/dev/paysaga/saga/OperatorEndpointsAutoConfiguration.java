@@ -12,12 +12,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
-/** Stops the start if the application's own clients could reach the actuator endpoints that park and drop events. */
+/** Stops the start if the application's own clients could reach the actuator endpoints that control its events. */
 @AutoConfiguration
 @ConditionalOnClass(WebEndpointsSupplier.class)
 @EnableConfigurationProperties(EndpointProperties.class)
 public final class OperatorEndpointsAutoConfiguration {
-    private static final Set<String> IDS = Set.of("parkedevents", "stalledevents");
+    private static final Set<String> IDS = Set.of("compensations", "parkedevents", "stalledevents");
 
     /** Spring Security's presence would prove nothing: its usual rule admits every user who has signed in. */
     @Bean
@@ -33,7 +33,7 @@ public final class OperatorEndpointsAutoConfiguration {
             Assert.state(
                     exposed.isEmpty() || properties.secured() || hasManagementPort(environment),
                     "The actuator endpoints " + exposed + " are on the application's port, where its clients could"
-                            + " drop events. Set a management.server.port that only operators can reach, or admit"
+                            + " use them. Set a management.server.port that only operators can reach, or admit"
                             + " only operators in your security rules and set saga.endpoints.secured=true");
         };
     }

@@ -38,6 +38,10 @@ final class UnsafeSetupsIT {
 
         assertThatThrownBy(() -> application.run(access).close())
                 .hasMessageContainingAll("[parkedevents]", "management.server.port", "saga.endpoints.secured");
+        assertThatThrownBy(() -> application
+                        .run("--management.endpoint.compensations.access=unrestricted")
+                        .close())
+                .hasMessageContaining("[compensations]");
         assertThatNoException()
                 .isThrownBy(() ->
                         application.run(access, "--management.server.port=0").close());

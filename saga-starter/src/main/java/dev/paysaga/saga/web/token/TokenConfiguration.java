@@ -21,6 +21,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.http.HttpMethod;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
@@ -45,8 +46,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
  * Spring Security's filters for bearer tokens. Their scopes become authorities, which controller methods require with
  * {@code @PreAuthorize("hasAuthority('SCOPE_orders:write')")}. There are no sessions.
  *
- * <p>The management endpoints need no token on a management port of their own, which must not be reachable from outside the
- * cluster. On the port of the API they are refused.
+ * <p>On a management port of their own, which must not be reachable from outside the cluster, the management endpoints can be read
+ * without a token, and changed only by operators. On the port of the API they are refused.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TokenProperties.class)
@@ -83,8 +84,12 @@ final class TokenConfiguration {
                     requests.dispatcherTypeMatchers(DispatcherType.ERROR, DispatcherType.ASYNC)
                             .permitAll();
                     if (endpointsApart) {
-                        requests.requestMatchers(EndpointRequest.toAnyEndpoint())
-                                .permitAll();
+                        requests.requestMatchers(
+                                        EndpointRequest.toAnyEndpoint().withHttpMethod(HttpMethod.GET),
+                                        EndpointRequest.toAnyEndpoint().withHttpMethod(HttpMethod.HEAD))
+                                .permitAll()
+                                .requestMatchers(EndpointRequest.toAnyEndpoint())
+                                .hasAuthority("SCOPE_ops");
                     } else {
                         requests.requestMatchers(EndpointRequest.toAnyEndpoint())
                                 .denyAll();

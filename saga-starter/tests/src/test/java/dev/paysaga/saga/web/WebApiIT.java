@@ -386,6 +386,22 @@ final class WebApiIT {
     }
 
     @Test
+    void a_change_through_the_management_port_needs_an_operators_token() throws Exception {
+        HttpRequest.Builder change = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + door.managementPort() + "/actuator/loggers/unused"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"));
+
+        assertThat(door.send(change).statusCode()).isEqualTo(401);
+        change.setHeader("Authorization", "Bearer " + TestTokens.token("acme", "orders:write"));
+        assertThat(door.send(change).statusCode()).isEqualTo(403);
+        change.setHeader("Authorization", "Bearer " + TestTokens.operatorToken("ops:read"));
+        assertThat(door.send(change).statusCode()).isEqualTo(403);
+        change.setHeader("Authorization", "Bearer " + TestTokens.operatorToken("ops"));
+        assertThat(door.send(change).statusCode()).isEqualTo(204);
+    }
+
+    @Test
     @ExtendWith(OutputCaptureExtension.class)
     void bodies_and_tokens_are_not_logged(CapturedOutput log) throws Exception {
         String token = TestTokens.token("acme", "orders:write");

@@ -3,6 +3,7 @@ package dev.paysaga.saga.inbox.kafka;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -12,7 +13,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * and, while forward events arrive, a share of the time. The share adapts to the machine: under load the same work takes longer,
  * and so does the pause after it. An operator can lift the limit through the management endpoint {@code compensations}.
  */
-@Endpoint(id = "compensations")
+@Endpoint(id = "compensations", defaultAccess = Access.NONE)
 final class CompensationLimit {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

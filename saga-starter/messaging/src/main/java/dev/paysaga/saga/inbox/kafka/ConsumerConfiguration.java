@@ -254,7 +254,6 @@ public final class ConsumerConfiguration {
         }
 
         @Bean
-        @ConditionalOnMissingBean
         CompensationLimit compensationLimit(SagaProperties properties) {
             SagaProperties.Consumer consumer = properties.consumer();
             return new CompensationLimit(consumer.compensationRate(), consumer.compensationShare());
