@@ -40,6 +40,12 @@ final class MappedCsvReader {
 
     private boolean afterFirstDate;
 
+    /** The latest amount that lacks decimals of its currency, and how many do and do not. */
+    private @Nullable Value lastShortAmount;
+
+    private int shortAmounts;
+    private int fullAmounts;
+
     private MappedCsvReader(CsvTable table, CsvMapping mapping, Quota quota) {
         this.quota = quota;
         this.table = table;
@@ -64,10 +70,10 @@ final class MappedCsvReader {
     }
 
     static List<Statement> read(TextFile file, CsvMapping mapping, Quota quota) throws IOException {
-        return new MappedCsvReader(find(file, mapping), mapping, quota).readAll();
+        return new MappedCsvReader(find(file, mapping), mapping, quota).readAll(file);
     }
 
-    private List<Statement> readAll() throws IOException {
+    private List<Statement> readAll(TextFile file) throws IOException {
         table.titleRows().forEach(this::leaveOut);
         for (Row footer : table.forEachRow(mapping.skipLast, this::isRemark, this::add)) {
             if (!mapping.datedFooter && isEntry(footer)) {
@@ -76,6 +82,14 @@ final class MappedCsvReader {
                         "skipLast would drop a row with a date and an amount, so the file may be truncated; if this row is a footer, set datedFooter in the mapping");
             }
             leaveOut(footer);
+        }
+        if (lastShortAmount instanceof Value last
+                && shortAmounts == 1
+                && fullAmounts > 0
+                && mapping.skipLast == 0
+                && file.endsWith(table.delimiter() + last.text())) {
+            throw last.malformed(
+                    "ends the file without the decimals of the other amounts, so the file may be truncated; if it is complete, add a line break at its end");
         }
         finishTexts();
         direction.refuse();
@@ -334,6 +348,14 @@ final class MappedCsvReader {
         // A spreadsheet that changed the delimiter may have changed the decimal separator too.
         if (table.delimiter() != mapping.delimiter) {
             CsvAmounts.refuseAmbiguous(cell);
+        }
+        int separator = cell.text().lastIndexOf(mapping.decimal);
+        int decimals = separator < 0 ? 0 : cell.text().length() - separator - 1;
+        if (decimals < currency.getDefaultFractionDigits()) {
+            lastShortAmount = cell;
+            shortAmounts++;
+        } else {
+            fullAmounts++;
         }
         return CsvAmounts.parse(cell, currency, mapping.decimal, mapping.minorUnits);
     }

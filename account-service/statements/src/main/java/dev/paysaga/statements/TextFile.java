@@ -106,6 +106,14 @@ public final class TextFile {
         return new BufferedReader(new InputStreamReader(withoutMark(), charset));
     }
 
+    boolean endsWith(String end) throws IOException {
+        try (BufferedReader whole = open();
+                BufferedReader text = open()) {
+            text.skip(Math.max(0, IOUtils.consume(whole) - end.length()));
+            return IOUtils.toString(text).equals(end);
+        }
+    }
+
     private boolean isValid(Charset in) throws IOException {
         try (var text = new InputStreamReader(withoutMark(), in.newDecoder())) {
             IOUtils.consume(text);

@@ -56,6 +56,32 @@ class MappedCsvReaderTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # above | last     | line break | sum, or none if the file is refused
+            12.50   | 125.55   | false      | 13805
+            12.50   | 125.5    | false      |
+            12.50   | 125      | false      |
+            12.50   | -1       | false      |
+            12.50   | 1,250    | false      |
+            12.50   | 1,250.5  | false      |
+            12.50   | 125      | true       | 13750
+            12.50   | "125"    | false      | 13750
+            12.5    | 125      | false      | 13750
+            """)
+    void a_file_that_ends_inside_an_amount_is_refused(String above, String last, boolean lineBreak, Long sum) {
+        String file =
+                "Date;Text;Amount\n2025-12-30;Tea;" + above + "\n2025-12-31;Pot;" + last + (lineBreak ? "\n" : "");
+        CsvMapping mapping = mapping(SIMPLE + ", 'delimiter': ';'");
+
+        if (sum == null) {
+            assertRefused(file, mapping, "malformed: row 3, column 3 (Amount)");
+            assertRefused(file, mapping, "truncated");
+        } else {
+            assertThat(one(file, mapping).sum()).isEqualTo(sum);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "sep=;\nExport\n\nDATE ;amount;Text\n;;\n2025-12-30;12.50;Tea\n  \n",
