@@ -40,8 +40,7 @@ public enum WorkOrderKind {
             "account", "The provider account that would receive card payments awaits approval", WRITE_OFF),
     UNRELATED_TEXTS_PROPOSED("account", "Texts for unrelated business await approval", WRITE_OFF),
     SAGA_STUCK("order", "An order does not progress", RESEND, WRITE_OFF),
-    DUPLICATE_ORDER(
-            "order", "A retry took the number of an order that release 0.8.0 or older then restored", WRITE_OFF),
+    DUPLICATE_ORDER("order", "A retry took the number of an order that was then restored", WRITE_OFF),
     ORDER_CHANGE_PROPOSED("order", "A cancellation, capture or refund awaits approval", WRITE_OFF),
     RESERVATION_UNDECIDED("inventory", "A reservation was neither committed nor released in time", WRITE_OFF),
     WEBHOOK_FAILING("notification", "Deliveries to a webhook endpoint keep failing", RETRY, WRITE_OFF),
@@ -51,11 +50,8 @@ public enum WorkOrderKind {
     DISK_LOW("console", "The server's disk is running out of space", WRITE_OFF),
     EVENT_PARKED(null, "An event could not be processed", RETRY, WRITE_OFF),
     REQUESTS_LOST(null, "The database was replaced, so recent requests may be lost", WRITE_OFF),
-    NOT_RECOVERED(null, "Release 0.8.0 or older could not restore a published decision", WRITE_OFF),
-    MISSING_AFTER_RECOVERY(
-            null,
-            "An order that release 0.8.0 or older restored had used a deposit or receipt that was lost",
-            WRITE_OFF),
+    NOT_RECOVERED(null, "A recovery could not restore a published decision", WRITE_OFF),
+    MISSING_AFTER_RECOVERY(null, "A restored order had used a deposit or receipt that was lost", WRITE_OFF),
     EVENTS_LOST(null, "Kafka lost events that could not be published again", WRITE_OFF),
     PROVIDER_KEY_REJECTED(
             "console",
@@ -63,8 +59,7 @@ public enum WorkOrderKind {
             WRITE_OFF),
     API_KEY_EXPIRING("console", "A shop's API key expires within two weeks", WRITE_OFF),
     PAID_TWICE("order", "A reference may have been paid twice", WRITE_OFF),
-    OTHER_SENDER(
-            "console", "An earlier release applied events that another program wrote to a service's topic", WRITE_OFF),
+    OTHER_SENDER("console", "Paysaga applied events that another program wrote to a service's topic", WRITE_OFF),
     INVOICE_DIFFERENCE("account", "The bank transfers for a reference do not fit its price or its state", WRITE_OFF),
     WEBHOOK_SECRET_REPLACED(
             "notification",

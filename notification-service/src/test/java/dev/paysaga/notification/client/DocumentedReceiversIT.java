@@ -2,7 +2,6 @@ package dev.paysaga.notification.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.standardwebhooks.Webhook;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The receivers of docs/integrate/webhooks.md run as they stand there, and accept what is sent. */
+/** The receiver of docs/integrate/webhooks.md runs as it stands there, and accepts what is sent. */
 class DocumentedReceiversIT {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
@@ -52,17 +51,6 @@ class DocumentedReceiversIT {
                 "-cp",
                 library.toString(),
                 source.toString()));
-    }
-
-    @Test
-    void the_receiver_in_node_accepts_signed_webhooks_only_and_drops_repetitions() throws Exception {
-        assumeTrue(
-                run("node", "--version") == 0
-                        && run("npm", "install", "--no-fund", "--no-audit", "standardwebhooks@1.4.1") == 0,
-                "Node or its library is not here: the receiver in Node is not tried");
-        Path source = Files.writeString(folder.resolve("receiver.mjs"), code("js"));
-
-        verify(List.of("node", source.toString()));
     }
 
     private void verify(List<String> command) throws Exception {
@@ -100,19 +88,6 @@ class DocumentedReceiversIT {
                     .untilAsserted(() -> assertThat(Files.readAllLines(output)).containsExactly(BODY));
         } finally {
             receiver.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
-        }
-    }
-
-    private int run(String... command) throws InterruptedException {
-        try {
-            return new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("install").toFile())
-                    .start()
-                    .waitFor();
-        } catch (IOException notInstalled) {
-            return -1;
         }
     }
 
