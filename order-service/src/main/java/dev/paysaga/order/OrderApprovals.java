@@ -63,8 +63,7 @@ public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
             return Optional.empty();
         }
         var stake = new Stake(order.terms().currency(), change.stake(order));
-        UUID decision = EventIds.named(0, order.orderId() + "/" + name(change, order));
-        if (shared.tryUse(decision, stake)) {
+        if (shared.tryUse(EventIds.named(0, change.name(orders.withReferenceOf(order.terms()))), stake)) {
             return Optional.empty();
         }
         return Optional.of(proposals
@@ -76,18 +75,6 @@ public final class OrderApprovals implements ApprovableRequest<ProposedChange> {
                         actor,
                         change.subject(order))
                 .workOrderId());
-    }
-
-    /** Of an order's changes with one name, only one can commit, so the others are retries. */
-    private static String name(OrderChange change, Order order) {
-        if (change.refund() != null) {
-            return "refund/" + OrderChange.valid(change.refund().validate()).refundNo();
-        }
-        if (change.capture() != null) {
-            return "capture/" + OrderChange.valid(change.capture().validate()).captureNo();
-        }
-        // A mark does not change the version.
-        return order.version() + "/" + change.anotherWay();
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.paysaga.order.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentVoided;
+import dev.paysaga.events.StockReleased;
 import dev.paysaga.order.OrderTestBase;
 import dev.paysaga.testkit.TestTokens;
 import java.net.http.HttpResponse;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
@@ -68,6 +71,32 @@ class OrderApprovalsIT extends OrderTestBase {
         proposed(refund(alice, order, "R1", 501));
         assertThat(refund(alice, order, "R1", 300).statusCode()).isEqualTo(202);
         proposed(refund(alice, paidOrder("T-2"), "R1", 300));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cancel", "paid-another-way"})
+    void a_retried_cancellation_or_mark_counts_once_although_the_order_has_changed(String action) throws Exception {
+        UUID order = invoice();
+        ACCOUNT.losesResponse.set(true);
+        assertThat(problem(change(alice, order, action, "{}"))).isEqualTo("503 unavailable");
+        poll(reserved(order));
+
+        assertThat(change(alice, order, action, "{}").statusCode()).isEqualTo(202);
+    }
+
+    @Test
+    void a_mark_counts_again_after_its_removal() throws Exception {
+        UUID order = invoice();
+        post("/v1/orders/" + order + "/cancel", "{}");
+        poll(
+                new StockReleased(order, merchant, "NOTHING_TO_UNDO", "ORDER_CANCELED"),
+                new PaymentVoided(order, merchant, "NOTHING_TO_UNDO"));
+        assertThat(change(alice, order, "paid-another-way", "{}").statusCode()).isEqualTo(202);
+        assertThat(send("DELETE", "/v1/orders/" + order + "/paid-another-way", null, alice, Map.of())
+                        .statusCode())
+                .isEqualTo(202);
+
+        proposed(change(alice, order, "paid-another-way", "{}"));
     }
 
     @Test
@@ -227,6 +256,13 @@ class OrderApprovalsIT extends OrderTestBase {
         UUID id = place(number);
         pay(id);
         return id;
+    }
+
+    private UUID invoice() throws Exception {
+        return UUID.fromString(
+                json(post("/v1/orders", TWO_TEAS.replace("\"T-1\"", "\"T-1\", \"reference\": \"INV-1\"")))
+                        .path("orderId")
+                        .asString());
     }
 
     private UUID authorizedCard(String number) throws Exception {

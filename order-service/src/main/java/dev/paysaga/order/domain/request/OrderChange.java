@@ -48,6 +48,19 @@ public record OrderChange(
                 : OtherPayments.obstacle(order, attempts).isEmpty();
     }
 
+    /** Only one change with a name can commit, so the others are retries. A mark is numbered, because it can be removed and made again. */
+    public String name(List<Order> attempts) {
+        if (refund != null) {
+            return orderId + "/refund/" + valid(refund.validate()).refundNo();
+        }
+        if (capture != null) {
+            return orderId + "/capture/" + valid(capture.validate()).captureNo();
+        }
+        long marks =
+                attempts.stream().filter(each -> each.attempt().anotherWay()).count();
+        return orderId + (anotherWay == null ? "/cancel" : "/mark/" + marks);
+    }
+
     /** Not for a payment in another way, which concerns several orders. */
     public Outcome decide(Order order) {
         if (refund != null) {
