@@ -17,7 +17,7 @@
 <td data-label="Order"><a class="open" href="${frame.root()}/orders/${order.orderId().toString()}">${order.name() == null ? order.orderId().toString() : order.name()}</a>@if(order.reference() != null && !"PAID_ANOTHER_WAY".equals(order.reason()))<div class="more">${order.outTradeNo()}</div>@endif</td>
 <td data-label="State">@if(figures.atRisk() && !state.equals(figures.risk()))<span class="state bad">${figures.risk()}</span> @endif<span class="state ${figures.state().tone()}">${state}</span>@if(order.isMarkedByAnother())<div class="more">Reference paid outside Paysaga</div>@endif</td>
 <td class="number" data-label="Ordered">@if(order.amount() != null && order.currency() != null)${Amounts.format(order.amount(), order.currency())}@endif</td>
-<td class="number" data-label="Captured">@if(figures.isKnown() && order.currency() != null)${Amounts.format(figures.captured(), order.currency())}
+<td class="number" data-label="Captured">@if(order.hasAmounts() && order.currency() != null)${Amounts.format(figures.captured(), order.currency())}
 @for(var detail : figures.details(order.currency()).entrySet())
 <div class="more">${detail.getKey()} ${detail.getValue()}</div>
 @endfor

@@ -187,8 +187,7 @@ public class OrderListPage {
 
     /** An amount that is not known stays empty. */
     private static Function<SeenOrder, @Nullable Object> amount(ToLongFunction<OrderFigures> which) {
-        return order -> order.figures().isKnown()
-                ? CsvFile.majorUnits(which.applyAsLong(order.figures()), order.currency())
-                : null;
+        return order ->
+                order.hasAmounts() ? CsvFile.majorUnits(which.applyAsLong(order.figures()), order.currency()) : null;
     }
 }

@@ -96,8 +96,7 @@ record OrderUpdates(OrderIndex index, ServiceClient services) {
         List<SeenOrder> current = orders.stream()
                 .map(order -> figures.get(order.orderId()) instanceof OrderFigures read ? order.with(read) : order)
                 .toList();
-        return new Current(
-                current, current.stream().allMatch(order -> order.figures().isKnown()) ? List.of() : failed);
+        return new Current(current, current.stream().allMatch(SeenOrder::hasAmounts) ? List.of() : failed);
     }
 
     private Reply<OrderSummary.Page> read(List<UUID> ids, String token) {

@@ -121,9 +121,15 @@ public record SeenOrder(
         return reported != null ? reported : OrderFigures.plain(status, reason, captured);
     }
 
-    /** Whether the events do not tell its amounts. A confirmed order can have a capture that no event has reported yet. */
+    /** Whether its amounts are known. A confirmed order can have a capture that no event has reported yet. */
+    public boolean hasAmounts() {
+        return figures().state() != ListedState.UPDATING
+                && (reported != null || figures().state() != ListedState.CONFIRMED);
+    }
+
+    /** Whether the events do not tell its amounts. */
     public boolean needsReport() {
-        return reported != null || !figures().isKnown() || figures().state() == ListedState.CONFIRMED;
+        return reported != null || !hasAmounts();
     }
 
     /** Whether another order marks its reference as paid outside Paysaga. */

@@ -136,6 +136,21 @@ class OrderFiguresIT extends LedgerServer {
     }
 
     @Test
+    void a_confirmed_order_shows_its_capture_or_no_amount() throws Exception {
+        UUID id = record("N-1", "OrderConfirmed", "\"status\": \"CONFIRMED\", \"state\": 30");
+
+        assertThat(page("/orders/" + id)).contains("Captured</dt><dd>14.00");
+        assertThat(page("/orders")).contains("\"Captured\">14.00");
+        assertThat(page(EXPORT)).contains(",Confirmed,,14.00,14.00,").doesNotContain("INCOMPLETE");
+
+        StubOrders.DOWN.add("order-searches");
+        for (String path : List.of("/orders", "/")) {
+            assertThat(page(path)).contains(">Confirmed<", "\"Captured\"></td>");
+        }
+        assertThat(page(EXPORT)).contains(",Confirmed,,14.00,,,,,,,\r\nINCOMPLETE: order");
+    }
+
+    @Test
     void an_export_without_the_bank_transfers_is_incomplete() throws Exception {
         record("N-1", "OrderPaid", "\"reference\": \"INV-1\"");
         assertThat(page(EXPORT)).contains("N-1").doesNotContain("INCOMPLETE");

@@ -170,7 +170,8 @@ public record Order(
 
     /** Who owes what. */
     public PaymentBalance balance() {
-        long captured = requireNonNullElse(card.capturedAmount(), status.isPaid() ? terms.amount() : 0L);
+        long captured =
+                requireNonNullElse(card.capturedAmount(), acks.contains(Ack.PAYMENT_CAPTURED) ? terms.amount() : 0L);
         return facts.balance(status, captured, refundedAmount(), claimed(refunds) - refundedAmount(), risk);
     }
 

@@ -55,7 +55,7 @@ public final class OrderQueries {
     /** What {@link #order} reads. */
     static final String COLUMNS =
             "order_id, " + OrderRow.TERMS + ", " + OrderRow.CARD + ", " + OPEN_REFUNDS + SIBLINGS + """
-            , state, reason, short_sku, refunded_amount, created_at, updated_at, version,
+            , state, reason, short_sku, payment_captured, refunded_amount, created_at, updated_at, version,
             case when action_url is not null and not replaced then deadline_at end as action_expires_at
             """;
 
@@ -252,6 +252,7 @@ public final class OrderQueries {
                 Coded.of(OrderStatus.class, row.getInt("state")),
                 row.getString("reason"),
                 row.getString("short_sku"),
+                row.getBoolean("payment_captured"),
                 row.getLong("refunded_amount"),
                 row.getTimestamp("created_at").toInstant(),
                 row.getTimestamp("updated_at").toInstant(),

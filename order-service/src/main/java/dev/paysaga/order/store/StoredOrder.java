@@ -1,6 +1,7 @@
 package dev.paysaga.order.store;
 
 import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.order.domain.Ack;
 import dev.paysaga.order.domain.Attempt;
 import dev.paysaga.order.domain.BalanceFacts;
 import dev.paysaga.order.domain.CardProgress;
@@ -31,6 +32,7 @@ public record StoredOrder(
         OrderStatus status,
         @Nullable String reason,
         @Nullable String shortSku,
+        boolean paymentCaptured,
         long refundedAmount,
         Instant createdAt,
         Instant updatedAt,
@@ -45,7 +47,7 @@ public record StoredOrder(
 
     /** What the payer was charged, in minor units; 0 until then, and for a canceled order. */
     public long capturedAmount() {
-        return Objects.requireNonNullElse(card.capturedAmount(), status.isPaid() ? terms.amount() : 0L);
+        return Objects.requireNonNullElse(card.capturedAmount(), paymentCaptured ? terms.amount() : 0L);
     }
 
     public PaymentBalance balance() {
@@ -60,6 +62,7 @@ public record StoredOrder(
                 order.status(),
                 order.reason(),
                 order.shortSku(),
+                order.acks().contains(Ack.PAYMENT_CAPTURED),
                 order.refundedAmount(),
                 at,
                 at,

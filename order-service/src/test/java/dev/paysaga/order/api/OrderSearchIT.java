@@ -2,6 +2,8 @@ package dev.paysaga.order.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.events.PaymentAuthorized;
+import dev.paysaga.events.PaymentCaptured;
 import dev.paysaga.order.OrderTestBase;
 import dev.paysaga.order.store.OrderQueries;
 import dev.paysaga.testkit.TestTokens;
@@ -40,6 +42,21 @@ class OrderSearchIT extends OrderTestBase {
         assertThat(found.at("/orders/1/capturedAmount").asLong()).isEqualTo(600);
         assertThat(found.at("/orders/1/approvalLimit").isNull()).isTrue();
         assertThat(ids(json(search("{}")))).isEmpty();
+    }
+
+    @Test
+    void a_wallets_capture_counts_before_the_stock_is_committed() throws Exception {
+        UUID order = place("T-1");
+        String query = "{\"orderIds\": [\"" + order + "\"]}";
+        poll(new PaymentAuthorized(order, merchant, "EUR", 600L));
+        assertThat(json(search(query)).at("/orders/0/balance/taken").asLong()).isZero();
+
+        poll(new PaymentCaptured(order, merchant, "EUR", 600L));
+
+        JsonNode found = json(search(query)).at("/orders/0");
+        assertThat(found.path("status").asString()).isEqualTo("CONFIRMED");
+        assertThat(found.at("/balance/taken").asLong()).isEqualTo(600);
+        assertThat(found.path("capturedAmount").asLong()).isEqualTo(600);
     }
 
     @Test

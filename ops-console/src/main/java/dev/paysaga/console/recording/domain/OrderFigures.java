@@ -70,11 +70,6 @@ public record OrderFigures(
         return of(status, reason, new PaymentBalance(false, captured, 0, 0, 0, 0, 0, 0), 0, false, false);
     }
 
-    /** Whether the amounts are known. */
-    public boolean isKnown() {
-        return state != ListedState.UPDATING;
-    }
-
     /** What speaks against shipping; null if nothing does. */
     public @Nullable String risk() {
         return atRisk ? (disputed ? ListedState.DISPUTED : ListedState.AT_RISK).label() : null;
