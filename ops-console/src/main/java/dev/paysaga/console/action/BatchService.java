@@ -2,6 +2,7 @@ package dev.paysaga.console.action;
 
 import dev.paysaga.console.action.ActionService.Command;
 import dev.paysaga.console.client.Operator;
+import dev.paysaga.console.signin.OperatorSessions;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -26,10 +28,13 @@ public final class BatchService implements DisposableBean {
 
     private final ActionService actions;
     private final ActionStore store;
+    private final OperatorSessions sessions;
     private final TransactionOperations transaction;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    BatchService(ActionService actions, ActionStore store, TransactionOperations transaction) {
+    BatchService(
+            ActionService actions, ActionStore store, OperatorSessions sessions, TransactionOperations transaction) {
+        this.sessions = sessions;
         this.actions = actions;
         this.store = store;
         this.transaction = transaction;
@@ -63,7 +68,12 @@ public final class BatchService implements DisposableBean {
             }
             if (action.actor().equals(operator.subject())) {
                 try {
-                    actions.send(action.id(), operator, retry);
+                    if (sessions.unlessDemoted(operator) instanceof Operator current) {
+                        actions.send(action.id(), current, retry);
+                    } else if (!retry) {
+                        String why = "Not sent, because " + operator.subject() + " was removed or demoted.";
+                        store.answer(action.id(), HttpStatus.FORBIDDEN.value(), why, null);
+                    }
                 } catch (RuntimeException e) {
                     log.warn(
                             "Could not carry out action {} of batch {}; its page offers to go on",

@@ -1,7 +1,7 @@
 /**
  * Confirms, sends and logs operators' actions, singly or in batches. Start at {@code ActionFlow}.
  *
- * <p>Uses: client, page
+ * <p>Uses: client, page, signin
  *
  * <p>Owns: actions
  */

@@ -72,7 +72,7 @@ public final class OpsToken implements Supplier<String> {
         }
     }
 
-    /** A token for an operator. It has at least four minutes left, because a batch of actions keeps using it. */
+    /** A token for an operator. It has at least four minutes left, for a request that makes several slow calls. */
     public String of(String subject, List<String> scopes) {
         return signed(new Claims(subject, String.join(" ", scopes)), RENEWED_BEFORE);
     }

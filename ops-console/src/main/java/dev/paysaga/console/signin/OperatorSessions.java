@@ -73,6 +73,21 @@ public final class OperatorSessions {
         signIn(request, response, SessionTokens.ofPasskey(passkeyId));
     }
 
+    /**
+     * The operator with a current token, for work that outlasts its request. Only an issuer knows the rights of those who sign in there.
+     *
+     * @return null if the operator has lost the passkey or a right since
+     */
+    public @Nullable Operator unlessDemoted(Operator before) {
+        return before.passkey() instanceof String passkey
+                ? passkeys.token(passkey)
+                        .map(this::decode)
+                        .map(jwt -> Operator.of(jwt, scopes.convert(jwt), ops, passkey))
+                        .filter(now -> now.mayAct() && (now.mayApprove() || !before.mayApprove()))
+                        .orElse(null)
+                : before;
+    }
+
     /** Always starts a new session, against session fixation. */
     void signIn(HttpServletRequest request, HttpServletResponse response, SessionTokens tokens) {
         HttpSession old = request.getSession(false);
