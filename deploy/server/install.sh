@@ -11,7 +11,7 @@ limit_setting() {
     else
         fail "'$1' is not an approval limit. Write a currency and an amount without thousands separators, such as EUR=1000.00."
     fi
-    # The services would read an amount without a decimal point as minor units.
+    # The services refuse an amount without a decimal point.
     [[ $amount = *.* ]] || amount=$amount.0
     printf 'SAGA_OPS_APPROVALLIMITS_%s=%s\n' "$currency" "$amount"
 }

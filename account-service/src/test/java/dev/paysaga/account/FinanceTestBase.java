@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestPropertySource(
         properties = {
             "saga.ops.money-scope=ops:money",
-            "saga.ops.approval-limits.EUR=5000",
+            "saga.ops.approval-limits.EUR=50.00",
             "account.wallet-id-pattern=[^@]+"
         })
 public abstract class FinanceTestBase extends AccountTestBase {

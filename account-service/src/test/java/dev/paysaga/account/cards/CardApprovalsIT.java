@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 @TestPropertySource(
         properties = {
             "saga.ops.money-scope=ops:money",
-            "saga.ops.approval-limits.EUR=5000",
+            "saga.ops.approval-limits.EUR=50.00",
             "account.wallet-id-pattern=[^@]+"
         })
 class CardApprovalsIT extends CardTestBase {

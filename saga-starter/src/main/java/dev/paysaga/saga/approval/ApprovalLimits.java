@@ -19,7 +19,7 @@ public record ApprovalLimits(Map<String, Long> byUnit) {
         byUnit.forEach((unit, limit) -> {
             if (!unit.matches("[A-Za-z]{3}") || limit < 0) {
                 throw new IllegalArgumentException("saga.ops.approval-limits needs a three-letter code and at least 0,"
-                        + " such as EUR=100000, but has " + unit + "=" + limit);
+                        + " such as EUR=1000.00. Correct the one for " + unit);
             }
             limits.merge(unit.toUpperCase(Locale.ROOT), limit, Math::min);
         });

@@ -15,7 +15,7 @@ final class ConfiguredLimits {
 
     private ConfiguredLimits() {}
 
-    /** A value with a decimal point is in major units. One without is in minor units. */
+    /** Values are in major units. A whole number is refused where it could also mean minor units, as it does in the API. */
     static Map<String, Long> parse(Map<String, String> configured) {
         var limits = new HashMap<String, Long>();
         configured.forEach((unit, text) -> limits.put(unit, parse(unit, text.strip())));
@@ -25,8 +25,13 @@ final class ConfiguredLimits {
     private static long parse(String unit, String text) {
         try {
             var number = new BigDecimal(text);
-            if (!text.contains(".")) {
-                return number.longValueExact();
+            if (!text.contains(".") && decimals(unit) > 0 && number.signum() != 0) {
+                throw refusal(
+                        unit,
+                        text,
+                        ". For minor units, write " + BigDecimal.valueOf(number.longValueExact(), decimals(unit))
+                                + ", and otherwise "
+                                + BigDecimal.valueOf(number.longValueExact()).setScale(decimals(unit)));
             }
             // 1.000 can mean a thousand. YAML turns 1000.00 into 1000.0, so one decimal is always accepted.
             if (number.scale() > Math.max(1, decimals(unit))) {
@@ -34,9 +39,13 @@ final class ConfiguredLimits {
             }
             return number.movePointRight(decimals(unit)).longValueExact();
         } catch (NumberFormatException | ArithmeticException e) {
-            throw new IllegalArgumentException("saga.ops.approval-limits has " + unit + "=" + text
-                    + ". Write it with a decimal point and without thousands separators, such as EUR=1000.00");
+            throw refusal(unit, text, "");
         }
+    }
+
+    private static IllegalArgumentException refusal(String unit, String text, String readings) {
+        return new IllegalArgumentException("saga.ops.approval-limits has " + unit + "=" + text
+                + ". Write it with a decimal point and without thousands separators, such as EUR=1000.00" + readings);
     }
 
     /** For example {@code 1000.00 EUR, 150000 JPY}. */

@@ -15,8 +15,8 @@ import org.springframework.http.HttpStatus;
  * Properties of the operators' API.
  *
  * @param moneyScope Scope that a token needs in addition to ops for every action that can move money, such as ops:money.
- * @param approvalLimits By currency, how much one operator may decide alone within 24 hours, such as EUR=1000.00. A value without a
- *     decimal point is in minor units. Once one is set, other currencies have the limit 0.
+ * @param approvalLimits By currency, how much one operator may decide alone within 24 hours, such as EUR=1000.00. It needs a decimal
+ *     point if the currency has decimals. Once one is set, other currencies have the limit 0.
  * @param approveScope Scope that a token needs in addition to the money scope to approve a proposal, such as ops:approve. Default: the
  *     money scope.
  */

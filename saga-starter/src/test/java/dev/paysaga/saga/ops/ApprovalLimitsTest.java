@@ -45,30 +45,30 @@ class ApprovalLimitsTest {
 
     @Test
     void a_limit_can_come_from_the_environment() {
-        assertThat(bind("SAGA_OPS_APPROVALLIMITS_EUR", "7").byUnit()).isEqualTo(Map.of("EUR", 7L));
-        assertThat(bind("SAGA_OPS_APPROVAL_LIMITS_EUR", "7").byUnit()).isEqualTo(Map.of("EUR", 7L));
-        assertThatThrownBy(() -> bind("SAGA_OPS_APPROVALLIMITS_EUR", "-1"))
+        assertThat(bind("SAGA_OPS_APPROVALLIMITS_EUR", "0.07").byUnit()).isEqualTo(Map.of("EUR", 7L));
+        assertThat(bind("SAGA_OPS_APPROVAL_LIMITS_EUR", "0.07").byUnit()).isEqualTo(Map.of("EUR", 7L));
+        assertThatThrownBy(() -> bind("SAGA_OPS_APPROVALLIMITS_EUR", "-1.00"))
                 .rootCause()
                 .hasMessageContaining("saga.ops.approval-limits");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "EUR, 97, 0.97 EUR",
+        "EUR, 0, 0.00 EUR",
         "EUR, 97.00, 97.00 EUR",
         "EUR, ' 97.5 ', 97.50 EUR",
         "JPY, 97, 97 JPY",
         "JPY, 97.0, 97 JPY",
         "KWD, 1.250, 1.250 KWD"
     })
-    void a_limit_with_a_decimal_point_is_in_major_units(String unit, String value, String read) {
+    void a_limit_is_in_major_units(String unit, String value, String read) {
         for (String prefix : List.of("SAGA_OPS_APPROVALLIMITS_", "SAGA_OPS_APPROVAL_LIMITS_")) {
             assertThat(ConfiguredLimits.describe(bind(prefix + unit, value))).isEqualTo(read);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"1000.00, 100000", "100000, 100000", "20000000.00, 2000000000"})
+    @CsvSource({"1000.00, 100000", "20000000.00, 2000000000"})
     void a_limit_can_be_a_number_in_yaml(String value, long minorUnits) throws IOException {
         var environment = new StandardEnvironment();
         var yaml = new ByteArrayResource(("saga.ops.approval-limits.EUR: " + value).getBytes(StandardCharsets.UTF_8));
@@ -81,7 +81,7 @@ class ApprovalLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.000", "1,000.00", "97,00", "0.001", "97 EUR", "99999999999999999999"})
+    @ValueSource(strings = {"97", "1e3", "1.000", "1,000.00", "97,00", "0.001", "97 EUR", "99999999999999999999"})
     void a_limit_that_could_be_misread_is_refused(String value) {
         assertThatThrownBy(() -> bind("SAGA_OPS_APPROVALLIMITS_EUR", value))
                 .rootCause()
@@ -89,10 +89,19 @@ class ApprovalLimitsTest {
     }
 
     @Test
+    void the_refusal_of_a_whole_number_offers_both_readings() {
+        assertThatThrownBy(() -> bind("SAGA_OPS_APPROVALLIMITS_EUR", "97"))
+                .rootCause()
+                .hasMessageContaining("97.00", "0.97");
+    }
+
+    @Test
     @ExtendWith(OutputCaptureExtension.class)
     void the_start_logs_the_limits_as_read_and_warns_of_missing_controls(CapturedOutput log) {
         OpsAutoConfiguration.logControls(
-                new OpsProperties("ops:money", Map.of(), "ops:money"), bind("SAGA_OPS_APPROVALLIMITS_EUR", "97"), true);
+                new OpsProperties("ops:money", Map.of(), "ops:money"),
+                bind("SAGA_OPS_APPROVALLIMITS_EUR", "0.97"),
+                true);
         assertThat(log).contains("0.97 EUR").doesNotContain("Set saga.ops");
 
         OpsAutoConfiguration.logControls(new OpsProperties("ops", Map.of(), "ops"), ApprovalLimits.NONE, true);
