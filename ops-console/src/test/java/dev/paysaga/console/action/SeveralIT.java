@@ -2,6 +2,8 @@ package dev.paysaga.console.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.console.action.ActionService.Command;
+import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.fixture.PageClient;
 import dev.paysaga.console.fixture.PagesServer;
 import dev.paysaga.console.page.MergedList;
@@ -9,17 +11,22 @@ import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.workorder.WorkOrder;
 import dev.paysaga.testkit.TestTokens;
 import java.net.http.HttpResponse;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Actions on several ticked rows, and lists as files. */
 class SeveralIT extends PagesServer {
@@ -56,6 +63,56 @@ class SeveralIT extends PagesServer {
         assertThat(workOrders.find(other).orElseThrow().isOpen()).isTrue();
         assertThat(jdbc.queryForObject("select count(*) from actions", Long.class))
                 .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | delete from user_credentials
+            1 | update operators set role = 'read-only'
+            1 | update operators set role = 'operator'
+            0 | update operators set role = 'approver'
+            """)
+    void a_removal_or_demotion_stops_a_bulk_action_before_its_next_item(
+            int left, String change, @Autowired BatchService batches, @Autowired DataSource database) throws Exception {
+        jdbc.execute("""
+                delete from user_credentials; delete from operators;
+                insert into operators (name_key, name, handle, role) values ('alice', 'alice', 'YQ', 'approver');
+                insert into user_credentials (credential_id, user_entity_user_id, public_key, backup_eligible, backup_state, label)
+                values ('key', 'YQ', '', false, false, 'Passkey')""");
+        var alice = new Operator("alice", TestTokens.operatorToken("ops"), true, true, true, "key");
+        List<Command> commands = Stream.of(open("cups"), open("pots"))
+                .map(id -> new Command(
+                        UUID.randomUUID(),
+                        "console",
+                        "v1/work-orders/" + id + "/resolution",
+                        "{\"action\": \"WRITE_OFF\", \"note\": \"counted\"}",
+                        id,
+                        "Accept",
+                        null))
+                .toList();
+        try (Connection holder = database.getConnection()) {
+            holder.setAutoCommit(false);
+            holder.createStatement().execute("select from work_orders for update");
+            batches.start(UUID.randomUUID(), commands, alice);
+            awaitSql(
+                    "select exists (select from pg_stat_activity where wait_event_type = 'Lock' and query like '%work_orders%')");
+
+            jdbc.update(change);
+            holder.rollback();
+        }
+
+        awaitSql("select count(answered_at) = 2 from actions");
+        assertThat(commands)
+                .filteredOn(command ->
+                        workOrders.find(command.target()).orElseThrow().isOpen())
+                .hasSize(left);
+        assertThat(jdbc.queryForList("select problem from actions where problem is not null", String.class))
+                .hasSize(left)
+                .allMatch("Not sent, because alice was removed or demoted."::equals);
+    }
+
+    private void awaitSql(String condition) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> jdbc.queryForObject(condition, Boolean.class));
     }
 
     @Test
