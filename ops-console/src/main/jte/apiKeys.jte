@@ -7,6 +7,7 @@
 !{var list = page.list().value(); var form = page.form(); var created = page.created();}
 @template.layout(frame = frame, title = "API keys", content = @`
 <p class="lead">A merchant sends its key as a bearer token. A revoked key stops working within a minute.</p>
+@template.part.suspended(suspended = page.suspended())
 @if(page.problem() != null)
 <div class="note bad" role="alert"><p>${page.problem()}</p></div>
 @endif
@@ -45,7 +46,8 @@
 @endif
 @endif
 </td>
-<td data-label="Status"><span class="state ${key.hasEnded() ? "plain" : key.status().equals("ACTIVE") ? "good" : "warn"}">${Text.words(key.status())}</span>
+!{String status = page.suspended().has(key.id()) ? "SUSPENDED" : key.status();}
+<td data-label="Status"><span class="state ${key.hasEnded() ? "plain" : status.equals("ACTIVE") ? "good" : "warn"}">${Text.words(status)}</span>
 @if(key.revokedBy() != null)<div class="more">by ${key.revokedBy()}</div>@elseif(key.approvedBy() != null)<div class="more">approved by ${key.approvedBy()}</div>@endif</td>
 <td data-label="Scopes">${String.join(", ", key.scopes())}</td>
 <td data-label="Created">@template.part.time(at = key.createdAt())<div class="more">by ${key.createdBy()}</div></td>

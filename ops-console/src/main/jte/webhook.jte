@@ -14,7 +14,9 @@
 <div><dt>Created</dt><dd>@template.part.time(at = delivery.createdAt())</dd></div>
 @if(delivery.nextAttemptAt() != null)<div><dt>Next attempt</dt><dd>@template.part.time(at = delivery.nextAttemptAt())</dd></div>@endif
 </dl>
-@if(page.disabled() != null)
+@if(page.suspended().holdsUp(delivery))
+@template.part.suspended(suspended = page.suspended())
+@elseif(page.disabled() != null)
 <div class="note warn" id="disabled"><p><strong>${page.disabled().trouble()}.</strong> The endpoint gets no webhooks until it is enabled.@if(page.disabled().mayBeEnabled()) Have its receiver repaired first. All its failed and held webhooks are then resent.@endif</p>
 @template.part.enableEndpoint(frame = frame, item = page.disabled())</div>
 @elseif(frame.mayAct())

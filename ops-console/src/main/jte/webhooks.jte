@@ -6,8 +6,9 @@
 @template.layout(frame = frame, title = "Webhooks", content = @`
 <p class="lead">Failing endpoints, and webhooks that have not reached their merchant.</p>
 @template.part.missing(missing = page.missing())
+@template.part.suspended(suspended = page.suspended())
 @if(page.endpoints().isEmpty())
-@if(page.missing().isEmpty())<p class="empty">All endpoints are healthy.</p>@endif
+@if(page.missing().isEmpty() && page.suspended().isEmpty())<p class="empty">All endpoints are healthy.</p>@endif
 @else
 <div class="scroll" tabindex="0" role="region" aria-label="Endpoints">
 <table class="stack">

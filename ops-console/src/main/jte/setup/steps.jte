@@ -7,6 +7,7 @@
 !{var progress = page.progress(); var stripe = progress.provider(); String id = page.merchantId();}
 @template.layout(frame = frame, title = "Set up " + id, content = @`
 <div class="narrow setup">
+@template.part.suspended(suspended = progress.suspended())
 <p id="missing"><strong>${progress.takesPayments() ? "Ready for payments." : "Not ready for payments yet."}</strong>
 @if(!progress.missing().isEmpty())Still missing:@endif
 @for(Step step : progress.missing())<a href="#${step.name()}">${step.title()}</a>${step == progress.missing().getLast() ? "." : ","} @endfor</p>

@@ -144,6 +144,9 @@ public final class OperatorsCommand extends PaysagaCommand {
             JsonNode list = client().get(PATH);
             list.path("accessRemains")
                     .forEach(name -> note(name.asText() + " may still have access. Repeat the removal or demotion."));
+            list.path("suspended")
+                    .forEach(name -> note(
+                            name.asText() + " is suspended after a loss of data. See: " + Layout.command("confirm")));
             JsonNode operators = list.path("operators");
             if (operators.isEmpty()) {
                 out.println("No operators. Add one with: operators invite");

@@ -99,12 +99,12 @@ class OperatorsCommandTest {
     void the_list_has_a_row_for_each_operator() {
         response = """
                 {"operators": [{"name": "bob", "role": "operator", "passkeys": 0, "linkExpiresAt": "2026-01-02T09:30:00.000000Z"}],
-                 "accessRemains": ["alice"]}""";
+                 "accessRemains": ["alice"], "suspended": ["bob"]}""";
 
         assertThat(run("list")).isZero();
 
         assertThat(output.toString(UTF_8)).containsPattern("bob +operator +0 +- +2026-01-02 09:30 UTC");
-        assertThat(errors.toString()).contains("alice may still have access");
+        assertThat(errors.toString()).contains("alice may still have access", "bob is suspended", "confirm");
     }
 
     @Test

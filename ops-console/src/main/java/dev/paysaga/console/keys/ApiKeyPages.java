@@ -7,6 +7,7 @@ import dev.paysaga.console.client.AccountItem;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.client.Suspended;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Query;
 import dev.paysaga.saga.web.Problem;
@@ -83,6 +84,7 @@ public class ApiKeyPages {
     public record Content(
             String merchantId,
             Reply<ApiKeyItem.Page> list,
+            Suspended suspended,
             Form form,
             @Nullable Created created,
             @Nullable String problem) {}
@@ -92,7 +94,9 @@ public class ApiKeyPages {
             @RequestParam(defaultValue = "") String merchantId, @RequestParam(required = false) @Nullable UUID after) {
         Reply<ApiKeyItem.Page> list =
                 read(new Query().with("merchantId", merchantId.strip()).with("after", after));
-        return pages.show("apiKeys", new Content(merchantId.strip(), list, Form.EMPTY, null, null));
+        return pages.show(
+                "apiKeys",
+                new Content(merchantId.strip(), list, Suspended.in(services, ORDER_SERVICE), Form.EMPTY, null, null));
     }
 
     /** Responds with the page itself: a redirect would have to keep the key in the session. */
@@ -158,7 +162,10 @@ public class ApiKeyPages {
     }
 
     private View afterForm(HttpStatus status, Form form, @Nullable Created created, @Nullable String problem) {
-        return pages.show(status, "apiKeys", new Content("", read(new Query()), form, created, problem));
+        return pages.show(
+                status,
+                "apiKeys",
+                new Content("", read(new Query()), Suspended.in(services, ORDER_SERVICE), form, created, problem));
     }
 
     @PostMapping("/{id}/{action:approval|revocation}")

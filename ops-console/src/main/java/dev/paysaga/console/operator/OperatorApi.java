@@ -42,8 +42,11 @@ class OperatorApi {
         this.remaining = remaining;
     }
 
-    /** @param accessRemains the names of the operators whose removal or demotion is unfinished */
-    record OperatorList(List<ListedOperator> operators, List<String> accessRemains) {}
+    /**
+     * @param accessRemains the names of the operators whose removal or demotion is unfinished
+     * @param suspended the names of those who cannot sign in after a loss of data
+     */
+    record OperatorList(List<ListedOperator> operators, List<String> accessRemains, List<String> suspended) {}
 
     /** {@code keep} and {@code revoke} are those of {@link AccessRevocation}. */
     record Removal(
@@ -67,7 +70,7 @@ class OperatorApi {
     @PreAuthorize(ADMIN)
     @ApiOperation("Lists the named operators")
     OperatorList list() {
-        return new OperatorList(store.list(), store.withRemainingAccess());
+        return new OperatorList(store.list(), store.withRemainingAccess(), operators.suspended());
     }
 
     @PostMapping("/invitations")

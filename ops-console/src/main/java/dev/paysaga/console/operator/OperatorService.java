@@ -10,6 +10,7 @@ import dev.paysaga.saga.web.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -165,6 +166,10 @@ final class OperatorService {
 
     private static Problem missing(OperatorName name) {
         return Problem.notFound("The operator " + name.text());
+    }
+
+    List<String> suspended() {
+        return suspensions.list().stream().map(Suspensions.Suspension::name).toList();
     }
 
     /** Also confirms a suspended operator, who has no passkey from before the loss at this point. */

@@ -1,7 +1,9 @@
 package dev.paysaga.console.provider;
 
 import dev.paysaga.console.client.Operator;
+import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.client.Suspended;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Text;
 import java.time.Duration;
@@ -93,13 +95,20 @@ public class ProviderPage {
         }
     }
 
+    public record Content(Reply<Providers> providers, Suspended suspended) {}
+
     @GetMapping("/providers")
     View show() {
         // Both sections are complete for any order. A statement about one order does not wait for a reconciliation.
         String path = "v1/statement?sections=providerAccounts,providerAttention&orderId=" + new UUID(0, 0);
         return pages.show(
                 "providers",
-                services.get(
-                        "account", path, Providers.class, Operator.current().token()));
+                new Content(
+                        services.get(
+                                "account",
+                                path,
+                                Providers.class,
+                                Operator.current().token()),
+                        Suspended.in(services, "account")));
     }
 }

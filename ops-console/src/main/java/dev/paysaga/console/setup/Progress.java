@@ -4,6 +4,7 @@ import dev.paysaga.console.client.AccountItem;
 import dev.paysaga.console.client.Merchants;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.StockItem;
+import dev.paysaga.console.client.Suspended;
 import dev.paysaga.console.finance.SourceItem;
 import dev.paysaga.console.keys.ApiKeyItem;
 import java.time.Instant;
@@ -19,7 +20,8 @@ public record Progress(
         List<ApiKeyItem> keys,
         Webhooks webhooks,
         boolean hasStock,
-        List<SourceItem> sources) {
+        List<SourceItem> sources,
+        Suspended suspended) {
 
     /** @param callbackUrl null unless account-service knows the installation's address */
     public record Provider(
@@ -90,7 +92,8 @@ public record Progress(
                         .stock()
                         .isEmpty(),
                 services.find("account", "v1/statement-sources", SourceItem.Page.class)
-                        .sources());
+                        .sources(),
+                Suspended.in(services, "order", "account", "notification").of(merchantId));
     }
 
     /** The account that takes new payments. */
@@ -124,7 +127,8 @@ public record Progress(
     }
 
     public boolean takesPayments() {
-        return Stream.of(Step.CURRENCY, Step.STRIPE, Step.KEY).allMatch(this::isDone);
+        return suspended.isEmpty()
+                && Stream.of(Step.CURRENCY, Step.STRIPE, Step.KEY).allMatch(this::isDone);
     }
 
     /** The settlement source of the active provider account. */

@@ -11,6 +11,7 @@ import dev.paysaga.console.action.Selection.Ticked;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.client.Suspended;
 import dev.paysaga.console.client.WebhookDeliveryItem;
 import dev.paysaga.console.client.WebhookDeliveryItem.Details;
 import dev.paysaga.console.page.CsvFile;
@@ -76,10 +77,11 @@ public class WebhookPages extends ItemPages<Details> {
             List<WebhookDeliveryItem> deliveries,
             Map<UUID, String> orders,
             @Nullable String next,
+            Suspended suspended,
             List<Reply<?>> missing) {
 
         public boolean mayResend(WebhookDeliveryItem delivery) {
-            return WebhookEndpointItem.blocking(delivery, endpoints).isEmpty();
+            return WebhookEndpointItem.blocking(delivery, endpoints).isEmpty() && !suspended.holdsUp(delivery);
         }
     }
 
@@ -93,6 +95,7 @@ public class WebhookPages extends ItemPages<Details> {
             Details details,
             @Nullable String order,
             @Nullable WebhookEndpointItem disabled,
+            Suspended suspended,
             List<RecordedAction> history) {}
 
     @GetMapping
@@ -119,6 +122,7 @@ public class WebhookPages extends ItemPages<Details> {
                         deliveries.rows(),
                         orderNames(deliveries.rows()),
                         deliveries.next(),
+                        Suspended.in(services, NOTIFICATION_SERVICE),
                         missing));
     }
 
@@ -207,6 +211,7 @@ public class WebhookPages extends ItemPages<Details> {
                         orderNames(List.of(delivery)).get(delivery.orderId()),
                         WebhookEndpointItem.blocking(delivery, troubled(new ArrayList<>()))
                                 .orElse(null),
+                        Suspended.in(services, NOTIFICATION_SERVICE).of(delivery.merchantId()),
                         flow.history(id)));
     }
 

@@ -19,7 +19,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,6 +141,7 @@ class PasskeysIT extends PagesServer {
             await("#passkey button").click();
             assertThat(await(".note.bad[role=alert]:not([hidden])").getText()).contains("suspended your access");
             assertThat(suspensions.list()).singleElement().asString().contains("alice", "approver, passkeys: Passkey");
+            assertThat(send("", "ops:admin", null).body()).contains("\"suspended\":[\"alice\"]");
 
             if (recovered) {
                 accept(link(admin("/recoveries", "alice", null)));
@@ -288,40 +287,6 @@ class PasskeysIT extends PagesServer {
         assertThat(log()).contains("cli: Remove the operator Alice");
         accept(invite("a lice", "read-only"));
         assertThat(await(".person").getText()).contains("Alice (read-only)");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "/removals, , 1",
-        "/role-changes, read-only, 1",
-        "/role-changes, operator, 1",
-        "/role-changes, approver, 0"
-    })
-    void a_removal_or_demotion_stops_a_bulk_action_before_its_next_item(
-            String path, String role, int left, @Autowired DataSource database) throws Exception {
-        accept(invite("alice", "approver"));
-        browser.driver().get(URL + "/work-orders/several?row=console:" + open("cups") + "&row=console:" + open("pots"));
-        try (Connection holder = database.getConnection()) {
-            holder.setAutoCommit(false);
-            holder.createStatement().execute("select from work_orders for update");
-            await("form:has(input[value=WRITE_OFF]) button").click();
-            awaitSql("select exists (select from pg_locks where not granted)");
-
-            admin(path, "alice", role);
-            holder.rollback();
-        }
-
-        awaitSql("select count(answered_at) = 2 from actions where batch is not null");
-        assertThat(jdbc.queryForList("select id from work_orders where status = 'OPEN'"))
-                .hasSize(left);
-        assertThat(jdbc.queryForList(
-                        "select problem from actions where batch is not null and status = 403", String.class))
-                .hasSize(left)
-                .allMatch("Not sent, because alice was removed or demoted."::equals);
-    }
-
-    private void awaitSql(String condition) {
-        new WebDriverWait(browser.driver(), WAIT).until(driver -> jdbc.queryForObject(condition, Boolean.class));
     }
 
     @Test

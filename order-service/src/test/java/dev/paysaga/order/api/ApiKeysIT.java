@@ -126,6 +126,9 @@ class ApiKeysIT extends OrderTestBase {
                     .contains(merchant + "/shop", "orders:write, created by operator, never used")
                     .doesNotContain(merchant + "/leaked", merchant + "/new");
 
+            assertThat(call("GET", "/v1/suspensions", null, alice).body())
+                    .contains(merchant + "/shop")
+                    .doesNotContain("orders:write");
             assertThat(problem(call("DELETE", confirmation, null, alice))).isEqualTo("403 forbidden");
             assertThat(call("DELETE", confirmation, null, admin).statusCode()).isEqualTo(204);
             assertThat(send("POST", "/v1/orders", TWO_TEAS, secret(kept), once).statusCode())

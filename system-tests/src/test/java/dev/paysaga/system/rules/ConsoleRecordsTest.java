@@ -114,6 +114,7 @@ final class ConsoleRecordsTest {
             response("ParkedEventItem", service, "get /v1/parked-events/{id}");
             response("ParkedEventItem$Page", service, "get /v1/parked-events");
         }
+        response("Suspended", "order", "get /v1/suspensions");
         response("ApiKeyItem$Page", "order", "get /v1/api-keys");
         response("KeyJobs$KeyPage", "order", "get /v1/api-keys");
         response("ApiKeyPages$Created", "order", "post /v1/api-keys");

@@ -12,11 +12,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The routes of {@code ./paysaga confirm}. No API key and no operator's role has their scope. */
+/** The routes of {@code ./paysaga confirm}. No API key and no operator's role has the scope to confirm. */
 @RestController
 class SuspensionApi {
-
-    private static final String ADMIN = "hasAuthority('SCOPE_ops:admin')";
 
     private final Suspensions suspensions;
 
@@ -27,14 +25,17 @@ class SuspensionApi {
     record SuspensionList(List<Suspension> suspensions) {}
 
     @GetMapping("/v1/suspensions")
-    @PreAuthorize(ADMIN)
-    @ApiOperation("Lists what is suspended because the database went back in time")
-    SuspensionList list() {
-        return new SuspensionList(suspensions.list());
+    @PreAuthorize("hasAnyAuthority('SCOPE_ops:admin', 'SCOPE_ops', 'SCOPE_ops:read')")
+    @ApiOperation(
+            "Lists what is suspended because the database went back in time; details is empty without the scope ops:admin")
+    SuspensionList list(Caller caller) {
+        return new SuspensionList(suspensions.list().stream()
+                .map(each -> caller.may("ops:admin") ? each : new Suspension(each.kind(), each.id(), each.name(), ""))
+                .toList());
     }
 
     @DeleteMapping("/v1/suspensions/{kind}/{id}")
-    @PreAuthorize(ADMIN)
+    @PreAuthorize("hasAuthority('SCOPE_ops:admin')")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @ApiOperation("Confirms something that is suspended, so that it works again")
     void confirm(@PathVariable String kind, @PathVariable String id, Caller caller) {
