@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Merchants {
 
-    private static final String ACCOUNTS = "v1/accounts?kind=MERCHANT&limit=200";
+    public static final String ACCOUNTS = "v1/accounts?kind=MERCHANT&limit=200";
     private static final Pattern SECRET = Pattern.compile("([srp]k_(test|live)|psk|whsec)_.*");
 
     private final ServiceClient services;

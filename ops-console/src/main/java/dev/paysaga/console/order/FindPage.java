@@ -58,6 +58,7 @@ public class FindPage {
      * @param exact whether they match exactly, or are only similar
      * @param lost the work orders about payments with this number that a restore has lost
      * @param payments how many have this text as their payer's address
+     * @param stock see {@link OtherItems#stock}
      */
     public record Content(
             String text,
@@ -65,7 +66,8 @@ public class FindPage {
             boolean exact,
             List<WorkOrderItem> lost,
             List<Reply<?>> missing,
-            long payments) {}
+            long payments,
+            Map<String, String> stock) {}
 
     private record Payer(List<UUID> orderIds, long total) {}
 
@@ -107,6 +109,7 @@ public class FindPage {
                 && (missing.isEmpty() || text.email().isEmpty())) {
             return new RedirectView("/orders/" + exact.firstKey(), true);
         }
+        Map<String, String> stock = Map.of();
         if (exact.isEmpty()) {
             index.endingWith(text, MergedList.SIZE).forEach(order -> similar.putIfAbsent(order.orderId(), order));
             // The end of an order's id would also match its work orders.
@@ -114,6 +117,10 @@ public class FindPage {
                     text.idEnding().isPresent() && !similar.isEmpty() ? Optional.empty() : others.find(text, missing);
             if (address.isPresent()) {
                 return new RedirectView(address.get(), true);
+            }
+            stock = others.stock(text, missing);
+            if (stock.size() == 1 && similar.isEmpty() && lost.isEmpty()) {
+                return new RedirectView(stock.values().iterator().next(), true);
             }
         }
         List<SeenOrder> shown = List.copyOf((exact.isEmpty() && lost.isEmpty() ? similar : exact).values());
@@ -125,7 +132,8 @@ public class FindPage {
                         !exact.isEmpty() || !lost.isEmpty(),
                         lost,
                         List.copyOf(missing.values()),
-                        payer.total()));
+                        payer.total(),
+                        stock));
     }
 
     private List<WorkOrderItem> lostPayments(SearchText text) {

@@ -1,20 +1,24 @@
 package dev.paysaga.console.order;
 
 import dev.paysaga.console.client.AccountItem;
+import dev.paysaga.console.client.Merchants;
 import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.ParkedEventItem;
 import dev.paysaga.console.client.Reply;
 import dev.paysaga.console.client.ServiceClient;
+import dev.paysaga.console.client.StockItem;
 import dev.paysaga.console.client.WebhookDeliveryItem;
 import dev.paysaga.console.client.WorkOrderItem;
 import dev.paysaga.console.page.Query;
 import dev.paysaga.console.recording.EventStore;
 import dev.paysaga.console.recording.OrderIndex;
 import dev.paysaga.console.recording.domain.SearchText;
+import dev.paysaga.saga.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -128,6 +132,28 @@ record OtherItems(OrderIndex index, EventStore events, ServiceClient services) {
                         .filter(source -> source.name().equalsIgnoreCase(name))
                         .map(source -> "/finance/sources/" + source.name())
                         .findFirst();
+    }
+
+    /** The merchants that have a SKU with this text, each with the address of its stock page. */
+    Map<String, String> stock(SearchText text, Map<String, Reply<?>> missing) {
+        var found = new TreeMap<String, String>();
+        String sku = Names.normalized(text.typed());
+        if (text.fitsInUrl() && !text.names().isEmpty()) {
+            all(ACCOUNT, Merchants.ACCOUNTS, AccountItem.Page.class, missing)
+                    .flatMap(reply -> value(reply).accounts().stream())
+                    .map(AccountItem::merchantId)
+                    .distinct()
+                    .filter(id -> all(
+                                    List.of("inventory"),
+                                    "v1/merchants/" + id + "/stock"
+                                            + new Query().with("limit", 1).with("q", sku),
+                                    StockItem.Page.class,
+                                    missing)
+                            .anyMatch(reply -> !value(reply).stock().isEmpty()))
+                    .forEach(id -> found.put(
+                            id, "/stock" + new Query().with("merchantId", id).with("q", sku)));
+        }
+        return found;
     }
 
     private static Optional<String> first(List<Supplier<Stream<String>>> lookups) {

@@ -279,7 +279,7 @@ public final class OrderIndex {
         return newest(matches, limit);
     }
 
-    /** The newest orders with exactly this reference, number, refund number, payer's account or id. */
+    /** The newest orders with exactly this reference, number, refund number, payer's account, id or trace id. */
     public List<SeenOrder> named(SearchText text, int limit) {
         return newest(whole(text, false), limit);
     }
@@ -385,6 +385,7 @@ public final class OrderIndex {
             BY_NAME.forEach(condition -> matches.add(Match.of(condition, name)));
         }
         text.id().ifPresent(id -> matches.add(Match.of("order_id = ?", id)));
+        text.traceId().ifPresent(id -> matches.add(Match.of("trace_id = ?", id)));
         return matches;
     }
 

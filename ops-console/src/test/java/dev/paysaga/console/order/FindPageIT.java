@@ -118,6 +118,16 @@ class FindPageIT extends PagesServer {
         assertThat(find("R-77").uri().getPath()).isEqualTo("/orders/" + ORDER);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"4bf92f3577b34da6a3ce929d0e0e4736", " 4BF92F3577B34DA6A3CE929D0E0E4736 "})
+    void a_trace_id_opens_its_order(String typed) throws Exception {
+        orders.merge(List.of(new SeenOrder(ORDER, "acme", "N-77", "wallet", "EUR", 50L, "OrderPaid", Instant.now())
+                .with(UUID.fromString("4bf92f35-77b3-4da6-a3ce-929d0e0e4736"), null, null, null)));
+
+        assertThat(find(typed).uri().getPath()).isEqualTo("/orders/" + ORDER);
+        assertThat(browser.get("/orders?q=" + Text.encoded(typed)).body()).contains("/orders/" + ORDER);
+    }
+
     private void place(String number) {
         orders.merge(List.of(new SeenOrder(ORDER, "acme", number, "wallet", "EUR", 50L, "OrderPaid", Instant.now())));
     }

@@ -6,6 +6,7 @@ import dev.paysaga.console.fixture.LedgerServer;
 import dev.paysaga.console.fixture.PageClient;
 import dev.paysaga.console.fixture.StubApiKeys;
 import dev.paysaga.console.fixture.StubFinance;
+import dev.paysaga.console.fixture.StubScript;
 import dev.paysaga.console.fixture.StubSetup;
 import dev.paysaga.testkit.TestTokens;
 import java.util.HashMap;
@@ -60,6 +61,24 @@ class SetupPagesIT extends LedgerServer {
                 .containsExactly(missing.split(" "));
         assertThat(page.contains("curl https://pay.example.com/v1/orders")).isEqualTo(ready);
         assertThat(page).doesNotContain("token=abc");
+    }
+
+    @Test
+    void the_search_opens_the_stock_of_a_sku_or_lists_the_merchants_that_have_it() throws Exception {
+        assertThat(browser.get("/find?q=tea+%26+more").uri())
+                .hasPath(ROOT + "/stock")
+                .hasParameter("merchantId", "acme")
+                .hasParameter("q", "tea & more");
+        assertThat(browser.get("/find?q=coffee").body()).contains("Nothing found");
+
+        StubScript.on("GET .*/teashop/stock", 200, "{\"stock\": [{\"sku\": \"tea\"}]}");
+        try {
+            assertThat(browser.get("/find?q=tea").body())
+                    .contains("/stock?merchantId=acme&amp;q=tea", "/stock?merchantId=teashop&amp;q=tea")
+                    .doesNotContain("Nothing found");
+        } finally {
+            StubScript.clear();
+        }
     }
 
     @Test
@@ -216,7 +235,7 @@ class SetupPagesIT extends LedgerServer {
                 "stock/adjustments")) {
             assertThat(browser.post("/" + path, fields).body())
                     .as(path)
-                    .contains("Your role or token does not allow this");
+                    .contains("Your role does not allow this");
         }
         assertThat(StubSetup.POSTS).isEmpty();
     }

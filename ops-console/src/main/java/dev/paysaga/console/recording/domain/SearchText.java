@@ -1,6 +1,7 @@
 package dev.paysaga.console.recording.domain;
 
 import dev.paysaga.saga.Names;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,6 +36,14 @@ public record SearchText(String typed) {
         return Optional.of(Names.normalized(typed))
                 .filter(ID.asMatchPredicate())
                 .map(UUID::fromString);
+    }
+
+    /** The 32 hexadecimal digits of a trace id, as they are stored. */
+    public Optional<UUID> traceId() {
+        return Optional.of(Names.normalized(typed))
+                .filter(text -> text.matches("\\p{XDigit}{32}"))
+                .map(hex -> new UUID(
+                        HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32)));
     }
 
     /** The spellings in which it can be stored as a name; empty if it cannot be a name. */
