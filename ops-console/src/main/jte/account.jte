@@ -62,7 +62,7 @@
 @for(var transfer : page.transfers())
 <tr>
 <td data-label="Time">@template.part.time(at = transfer.createdAt())</td>
-<td data-label="Type">${Text.words(transfer.kind())} ${transfer.refundNo()}@if(transfer.providerRef() != null) <code class="more">${transfer.providerRef()}</code>@endif</td>
+<td data-label="Type">${Text.words(transfer.kind())} ${Text.number(transfer.refundNo())}@if(transfer.providerRef() != null) <code class="more">${transfer.providerRef()}</code>@endif</td>
 <td data-label="Counterparty"><a href="${frame.root()}${LedgerPages.address(transfer.counterpartyMerchantId(), transfer.counterparty())}">${transfer.counterparty()}</a>@if(!transfer.counterpartyMerchantId().equals("~") && !transfer.counterpartyMerchantId().equals(account.merchantId())) <span class="more">${transfer.counterpartyMerchantId()}</span>@endif</td>
 <td class="number" data-label="Amount">${Amounts.format(transfer.amount(), transfer.currency())}</td>
 <td class="number" data-label="Change">${Text.change(transfer.balanceChange(), transfer.currency())}</td>

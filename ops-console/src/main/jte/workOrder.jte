@@ -52,7 +52,7 @@
 @if(!story.hasMisleadingDetail())<p>${page.detail()}</p>@endif
 <dl class="facts">
 @if(money != null)<div><dt>Money in suspense</dt><dd>${money}</dd></div>@endif
-@if(order.refundNo() != null)<div><dt>Refund</dt><dd>${order.refundNo()}</dd></div>@endif
+@if(order.refundNo() != null)<div><dt>Refund</dt><dd>${Text.number(order.refundNo())}</dd></div>@endif
 @if(order.about() != null)<div><dt>Subject</dt><dd>@template.part.id(frame = frame, id = order.about(), address = subject)</dd></div>@endif
 <div><dt>Service</dt><dd>${page.service()}</dd></div>
 </dl>

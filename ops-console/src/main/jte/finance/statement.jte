@@ -36,7 +36,7 @@
 <td data-label="Time">@template.part.time(at = line.createdAt())</td>
 <td class="number" data-label="Amount">${Text.change(line.amount(), currency)}</td>
 @template.finance.amount(value = line.balance(), currency = currency, label = "Balance")
-<td data-label="Kind">${Text.words(line.kind())} ${line.refundNo()}@if(line.providerRef() != null) <code class="more">${line.providerRef()}</code>@endif</td>
+<td data-label="Kind">${Text.words(line.kind())} ${Text.number(line.refundNo())}@if(line.providerRef() != null) <code class="more">${line.providerRef()}</code>@endif</td>
 <td data-label="Other account"><a href="${frame.root()}${LedgerPages.address(line.counterpartyMerchantId(), line.counterparty())}">${line.counterparty()}</a></td>
 <td data-label="Cause">@if(line.orderId() != null)<a href="${frame.root()}/orders/${line.orderId().toString()}">Order ${line.reference() != null ? line.reference() : line.outTradeNo() != null ? line.outTradeNo() : Text.shortId(line.orderId())}</a>@elseif(line.workOrderId() != null)<a href="${frame.root()}/work-orders/account/${line.workOrderId().toString()}">Work order</a>@endif</td>
 </tr>

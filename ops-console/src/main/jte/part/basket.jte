@@ -31,14 +31,14 @@
 @for(var refund : item.refunds())
 <tr>
 <td data-label="Requested">@template.part.time(at = refund.createdAt())</td>
-<td data-label="Number">${refund.refundNo()}</td>
+<td data-label="Number">${Text.number(refund.refundNo())}</td>
 <td class="number" data-label="Amount">${Amounts.format(refund.amount(), currency)}</td>
 <td data-label="State">${Text.refundState(refund.state())} <span class="more">${refund.failure() == null ? null : Text.words(refund.failure())}</span>@template.part.refundPurpose(item = item, purpose = item.purpose(refund))</td>
 <td data-label="Restock">${OrderRows.Units.text(refund.restock())}@if(item.restockOutcome(refund) != null) <span class="more">${item.restockOutcome(refund)}</span>@endif</td>
 </tr>
 @endfor
 @for(var unlisted : item.unlistedRefunds().entrySet())
-<tr><td></td><td data-label="Number">${unlisted.getKey()}</td><td></td><td data-label="State">Made in the provider's dashboard @template.part.refundPurpose(item = item, purpose = unlisted.getValue())</td><td></td></tr>
+<tr><td></td><td data-label="Number">${Text.number(unlisted.getKey())}</td><td></td><td data-label="State">Made in the provider's dashboard @template.part.refundPurpose(item = item, purpose = unlisted.getValue())</td><td></td></tr>
 @endfor
 </tbody>
 </table>

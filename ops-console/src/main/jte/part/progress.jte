@@ -208,7 +208,7 @@
 @for(var transfer : page.statement().transfers())
 <tr>
 <td data-label="Time">@template.part.time(at = transfer.createdAt())</td>
-<td data-label="Transfer">${Text.words(transfer.kind())} ${transfer.refundNo()}@if(transfer.providerRef() != null) <code class="more">${transfer.providerRef()}</code>@endif</td>
+<td data-label="Transfer">${Text.words(transfer.kind())} ${Text.number(transfer.refundNo())}@if(transfer.providerRef() != null) <code class="more">${transfer.providerRef()}</code>@endif</td>
 <td data-label="From">${transfer.debitAccount()}</td>
 <td data-label="To">${transfer.creditAccount()}</td>
 <td class="number" data-label="Amount">${Amounts.format(transfer.amount(), transfer.currency())}</td>
@@ -244,7 +244,7 @@
 !{var deliveries = page.deliveries().of(notification.notificationId());}
 <tr>
 <td data-label="Recorded">@template.part.time(at = notification.recordedAt())</td>
-<td data-label="Notification">${notification.kind()} ${notification.refundNo()}</td>
+<td data-label="Notification">${notification.kind()} ${Text.number(notification.refundNo())}</td>
 <td data-label="Webhook deliveries">
 @for(var delivery : deliveries)
 <div><a href="${frame.root()}/webhooks/${delivery.deliveryId().toString()}">${delivery.endpoint()}</a> <span class="state ${delivery.status().equals("DELIVERED") ? "good" : delivery.isGivenUp() ? "bad" : "warn"}">${Text.deliveryStatus(delivery.status())}</span> <span class="more">${Text.count(delivery.attempts(), "attempt")}@if(delivery.lastProblem() != null), last problem: ${delivery.lastProblem()}@endif</span></div>

@@ -1,3 +1,4 @@
+@import dev.paysaga.events.RefundKind
 @import dev.paysaga.console.order.PaymentItem
 @import dev.paysaga.console.order.domain.CardRefund
 @import dev.paysaga.console.order.domain.Dispute.Appeal
@@ -31,7 +32,7 @@
 <td data-label="Outcome"><span class="state ${refund.hasFailed() ? "bad" : refund.waiting() ? "warn" : "plain"}">${refund.outcome()}</span><div class="more">${refund.why()}</div></td>
 <td data-label="Counted as">
 @if(refund.unclear() < refund.amount())
-@for(var part : refund.replaces().entrySet())<div>${story.format(part.getValue())} for ${CardRefund.name(part.getKey())}</div>@endfor
+@for(var part : refund.replaces().entrySet())<div>${story.format(part.getValue())} for ${RefundKind.words(part.getKey())}</div>@endfor
 @endif
 @if(refund.unclear() > 0)<div>${story.format(refund.unclear())} is unclear</div>
 @elseif(newReturn > 0)<div>@if(newReturn < refund.amount())${story.format(newReturn)} for a new return@else A new return@endif</div>@endif

@@ -29,6 +29,19 @@ public enum RefundKind {
                 .orElseThrow();
     }
 
+    /** A card refund's name for people, such as "manual refund 1". Paysaga's own numbers are codes. */
+    public static String words(String refundNo) {
+        RefundKind kind = of(refundNo);
+        String id = refundNo.substring(kind.prefix.length());
+        return switch (kind) {
+            case REQUESTED -> "refund " + id;
+            case OUTSIDE -> "dashboard refund " + id;
+            case PAID_ELSEWHERE -> "manual refund " + id;
+            case KEPT -> "unrefunded amount " + id;
+            case CANCELLATION -> "refund of the cancellation";
+        };
+    }
+
     /** @param id tells the refunds of this kind apart: a counter, or the provider's id */
     public String number(String id) {
         return prefix + id;

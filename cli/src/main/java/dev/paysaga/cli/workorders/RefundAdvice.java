@@ -21,8 +21,11 @@ final class RefundAdvice {
         if (after.path("action").asText().equals("PAY_OUT")
                 && WorkOrderKind.of(after.path("kind").asText()) instanceof WorkOrderKind kind
                 && ManualPayment.settles(kind)) {
-            out.println(Terminal.plain(
-                    ManualPayment.advice(kind, after.path("actor").asText(), amount(after))));
+            // The approver reads this too, as does anyone who repeats the decision.
+            out.println(Terminal.plain("Paysaga has sent no money. The user “"
+                    + after.path("actor").asText() + "” must now send "
+                    + amount(after) + " to the " + (kind == WorkOrderKind.CAPTURE_SUSPENDED ? "merchant" : "payer")
+                    + ", unless they already have. No one else should send it."));
         }
         String list = Layout.command("work-orders list");
         if (WorkOrderText.is(WorkOrderKind.REFUND_UNCLEAR, after)) {

@@ -141,8 +141,8 @@ final class WorkOrdersCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             REFUND_UNCLEAR | RETRY     | R-1 | --amount 10.00 | "amount":1000   | Retry of       R-1
             REFUND_UNCLEAR | RETURN    |     | ''             | "amount":null   | is now sent if it is due
-            REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | Only if you are carol, send 70.00 EUR
-            REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | Only if you are carol, send 30.00 EUR
+            REFUND_OWED    | PAY_OUT   |     | ''             | "refundNo":null | “carol” must now send 70.00 EUR
+            REFUND_OWED    | PAY_OUT   | R-1 | ''             | "amount":null   | “carol” must now send 30.00 EUR
             REFUND_OWED    | WRITE_OFF | R-1 | ''             | "amount":null   | only what is owed for refund R-1
             """)
     void a_decision_about_failed_refunds_can_name_one_and_prints_the_next_step(
@@ -172,7 +172,7 @@ final class WorkOrdersCommandTest {
         assertThat(run("work-orders approve " + ID, "y")).isZero();
 
         assertThat(printed())
-                .contains("only what is owed for refund R-1", "Only if you are carol, send 30.00 EUR")
+                .contains("only what is owed for refund R-1", "“carol” must now send 30.00 EUR")
                 .doesNotContain("70.00");
     }
 
@@ -183,7 +183,7 @@ final class WorkOrdersCommandTest {
 
         assertThat(run("work-orders resolve " + ID + " --action PAY_OUT", "")).isZero();
 
-        assertThat(printed()).contains("Only if you are carol", "unless you already have");
+        assertThat(printed()).contains("“carol” must now send", "unless they already have");
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ final class WorkOrdersCommandTest {
 
         assertThat(run("work-orders resolve " + ID + " --action PAY_OUT", "")).isZero();
 
-        assertThat(printed()).contains("Only if you are carol, send 70.00 EUR to " + receiver);
+        assertThat(printed()).contains("“carol” must now send 70.00 EUR to " + receiver);
     }
 
     @Test

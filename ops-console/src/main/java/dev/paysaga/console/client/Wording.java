@@ -1,5 +1,6 @@
 package dev.paysaga.console.client;
 
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.events.WorkOrderKind;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +18,10 @@ import tools.jackson.databind.JsonNode;
 public final class Wording {
 
     private static final Pattern WORD = Pattern.compile("(?<![\\w/-])[A-Za-z][A-Za-z_]+(?![\\w/-])");
+
+    /** Paysaga's own refund numbers. A wallet's refund can have another number with a tilde. */
+    private static final Pattern REFUND = Pattern.compile(
+            "(?:(R)efund |refund |(?<![\\w/-]))(~(?:cancel|(?:kept|paid)-\\d+|(?:re|pyr)_\\w+))(?![\\w/-])");
 
     private static final Map<String, String> ACTIONS = Map.of(
             "WRITE_OFF", "a write-off",
@@ -53,8 +58,16 @@ public final class Wording {
 
     /** @param actions the words for those that the text may name, by code. Others, such as RETURN, may be a bank's text */
     public static String plain(String text, Map<String, String> actions) {
-        return WORD.matcher(text)
+        return WORD.matcher(refunds(text))
                 .replaceAll(word -> Matcher.quoteReplacement(actions.getOrDefault(word.group(), word(word.group()))));
+    }
+
+    /** Replaces only Paysaga's own refund numbers. */
+    public static String refunds(String text) {
+        return REFUND.matcher(text).replaceAll(found -> {
+            String words = RefundKind.words(found.group(2));
+            return found.group(1) == null ? words : StringUtils.capitalize(words);
+        });
     }
 
     private static String word(String word) {

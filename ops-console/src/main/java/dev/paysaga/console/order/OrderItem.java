@@ -1,12 +1,12 @@
 package dev.paysaga.console.order;
 
 import dev.paysaga.console.order.domain.ActionNumbers;
-import dev.paysaga.console.order.domain.CardRefund;
 import dev.paysaga.console.order.domain.FailedRefunds.WalletRefund;
 import dev.paysaga.console.order.domain.OrderAction;
 import dev.paysaga.console.recording.SeenOrder;
 import dev.paysaga.events.Amounts;
 import dev.paysaga.events.PaymentBalance;
+import dev.paysaga.events.RefundKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +124,7 @@ public record OrderItem(OrderRows.Order order, List<OrderRows.Refund> refunds) {
     }
 
     public String refundName(String refundNo) {
-        return isCard() ? CardRefund.name(refundNo) : "refund " + refundNo;
+        return isCard() ? RefundKind.words(refundNo) : "refund " + refundNo;
     }
 
     /** For each product that was sold from stock, the units that no refund has restocked or claimed; sorted by product. */

@@ -1,5 +1,6 @@
 package dev.paysaga.console.page;
 
+import dev.paysaga.console.client.Wording;
 import dev.paysaga.events.Amounts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -42,9 +43,9 @@ public final class Text {
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    /** The number of a capture or refund. An automatic capture has an internal one. */
+    /** The number of a capture or refund. Paysaga's own numbers become words. */
     public static @Nullable String number(@Nullable String number) {
-        return "~auto".equals(number) ? "(automatic)" : number;
+        return number == null ? null : number.equals("~auto") ? "(automatic)" : Wording.refunds(number);
     }
 
     /** A number with its noun, such as {@code 1 order} and {@code 2 orders}. */

@@ -6,12 +6,12 @@ import dev.paysaga.console.client.Operator;
 import dev.paysaga.console.client.ProposalItem;
 import dev.paysaga.console.client.ServiceClient;
 import dev.paysaga.console.client.WorkOrderItem;
-import dev.paysaga.console.order.domain.CardRefund;
 import dev.paysaga.console.page.Text;
 import dev.paysaga.console.workorder.domain.WorkOrderActions;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Counterparty;
 import dev.paysaga.console.workorder.domain.WorkOrderActions.Option;
 import dev.paysaga.events.Amounts;
+import dev.paysaga.events.RefundKind;
 import dev.paysaga.saga.web.Problem;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -75,7 +75,7 @@ public class ProposalPages {
     }
 
     private static void putChoice(RefundCase story, ProposalItem.Decision decision, Map<String, String> facts) {
-        String chosen = decision.refundNo() == null ? null : Text.capitalized(CardRefund.name(decision.refundNo()));
+        String chosen = decision.refundNo() == null ? null : Text.capitalized(RefundKind.words(decision.refundNo()));
         if (decision.action().equals("RETRY")) {
             facts.put("Retry of", Objects.requireNonNullElse(chosen, "The only failed refund"));
         } else if (!decision.action().equals("RETURN")) {

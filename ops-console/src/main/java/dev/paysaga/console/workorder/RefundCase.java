@@ -103,7 +103,7 @@ public record RefundCase(
     /** @param number of its order; null if it is unknown */
     WorkOrderText text(@Nullable String number) {
         if (order.isNarrowed() && order.refundNo() instanceof String refundNo) {
-            return WorkOrderText.closedPart(order, number, Text.capitalized(CardRefund.name(refundNo)), amount());
+            return WorkOrderText.closedPart(order, number, Text.capitalized(RefundKind.words(refundNo)), amount());
         }
         WorkOrderText text = isDebt() && isCanceled()
                 ? WorkOrderText.canceledRefund(order, number)

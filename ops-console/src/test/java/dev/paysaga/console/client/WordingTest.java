@@ -13,6 +13,9 @@ class WordingTest {
             Assign the money: LINE_SUSPENDED      | Assign the money: “Line suspended”
             shop is ACCOUNT_BLOCKED.              | shop is blocked.
             GREEN_TEA, MY_PAY_OUT and PAY_OUT-1   | GREEN_TEA, MY_PAY_OUT and PAY_OUT-1
+            Refund ~paid-2 (5.00 EUR) or ~re_1A.  | Manual refund 2 (5.00 EUR) or dashboard refund re_1A.
+            ~cancel failed, so refund ~kept-1     | refund of the cancellation failed, so unrefunded amount 1
+            ~/SUSPENSE-EUR, ~ops and ~canceled    | ~/SUSPENSE-EUR, ~ops and ~canceled
             RETURN of $5, says the bank           | RETURN of $5, says the bank
             """)
     void known_codes_become_words_and_the_text_of_users_stays(String text, String plain) {

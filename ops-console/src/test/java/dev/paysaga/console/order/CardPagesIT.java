@@ -47,7 +47,7 @@ class CardPagesIT extends LedgerServer {
         assertThat(browser.get(ORDER).body())
                 .containsSubsequence(
                         "Waiting for the provider to complete a refund", "a work order opens at", "2126-01-08 12:00")
-                .containsSubsequence("insufficient_funds", "pi_1", "dp_1", "Needs response", "7.00 EUR", "6.50 EUR")
+                .containsSubsequence("Insufficient funds", "pi_1", "dp_1", "Needs response", "7.00 EUR", "6.50 EUR")
                 .containsSubsequence("Capture C-1", "Accepted", "Refund R-1", "Unknown", "HTTP 500", "req_2")
                 .containsSubsequence(
                         "&lt;Sencha&gt;", "Stocked", "6.00 EUR", "Shipping", "Discount", "-0.50 EUR", "7.00 EUR")
@@ -165,7 +165,7 @@ class CardPagesIT extends LedgerServer {
         String page = browser.get("/work-orders/account/" + LEDGER.open("REFUND_SUSPENDED", "~kept-1", 700L))
                 .body();
 
-        assertThat(page).contains("PAY_OUT").doesNotContain("RETRY");
+        assertThat(page).contains("PAY_OUT", "unrefunded amount 1").doesNotContain("RETRY", "~kept");
         assertThat(browser.submit(page, "value=\"RETURN\"", Map.of("amount", "7"))
                         .body())
                 .containsSubsequence("7.00 EUR", "~/SUSPENSE-EUR", "acme/till");

@@ -38,6 +38,12 @@ class TemplatesTest {
 
     @ParameterizedTest
     @MethodSource("templates")
+    void no_template_prints_a_refund_or_capture_number_that_may_be_a_code(Path template) throws IOException {
+        assertThat(Files.readString(template)).doesNotContainPattern("\\$\\{[\\w.]*(refund|capture)No\\(\\)}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("templates")
     void every_address_begins_with_the_context_path(Path template) throws IOException {
         assertThat(Files.readString(template))
                 .doesNotContainPattern(

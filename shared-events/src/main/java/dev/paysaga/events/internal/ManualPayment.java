@@ -2,7 +2,7 @@ package dev.paysaga.events.internal;
 
 import dev.paysaga.events.WorkOrderKind;
 
-/** What staff must do after PAY_OUT of a debt. Proposer, approver and anyone who repeats the decision read it, so it names one sender. */
+/** The debts that staff pay themselves after PAY_OUT. */
 public final class ManualPayment {
 
     private ManualPayment() {}
@@ -12,17 +12,5 @@ public final class ManualPayment {
         return kind == WorkOrderKind.REFUND_OWED
                 || kind == WorkOrderKind.REFUND_SUSPENDED
                 || kind == WorkOrderKind.CAPTURE_SUSPENDED;
-    }
-
-    /**
-     * The instruction for a resolved work order.
-     *
-     * @param actor the one that the work order records: after an approval, the proposer
-     * @param amount with its currency
-     */
-    public static String advice(WorkOrderKind kind, String actor, String amount) {
-        String receiver = kind == WorkOrderKind.CAPTURE_SUSPENDED ? "the merchant" : "the payer";
-        return "Paysaga has sent no money. Only if you are " + actor + ", send " + amount + " to " + receiver
-                + " now, unless you already have.";
     }
 }

@@ -50,26 +50,13 @@ public record CardRefund(
         replaces = new TreeMap<>(Objects.requireNonNullElse(replaces, Map.of())); // release 0.5.0 does not send it
     }
 
-    /** A refund's number for staff. Paysaga's own numbers are codes. */
-    public static String name(String refundNo) {
-        RefundKind kind = RefundKind.of(refundNo);
-        String id = refundNo.substring(kind.number("").length());
-        return switch (kind) {
-            case REQUESTED -> "refund " + id;
-            case OUTSIDE -> "dashboard refund " + id;
-            case PAID_ELSEWHERE -> "manual refund " + id;
-            case KEPT -> "unrefunded amount " + id;
-            case CANCELLATION -> "refund of the cancellation";
-        };
-    }
-
     /** Whether Paysaga itself stopped a refund that failed with this reason. */
     public static boolean wasStopped(@Nullable String reason) {
         return REFUNDED_ELSEWHERE.equals(reason) || EXCEEDS_CAPTURED.equals(reason);
     }
 
     public String name() {
-        return name(refundNo);
+        return RefundKind.words(refundNo);
     }
 
     /** The part of its amount that repeats no other refund. Paysaga's own entries are no returns. */
