@@ -49,7 +49,8 @@ import org.openqa.selenium.By;
 
 /**
  * Plays a seeded mix of orders, with repeated callbacks, broken responses and a killed console. The test keeps its own books, and compares
- * the order export, the journal and the trial balance with them.
+ * the order export, the journal and the trial balance with them. The ledger dates them all today, so
+ * account-service's {@code MonthEndIT} compares the figures of each day across month ends.
  */
 @OnSharedStack
 @EnabledIf(value = "dev.paysaga.testtools.browser.Browser#isInstalled", disabledReason = Browser.MISSING)

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.account.reports.ReportsIT;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -404,6 +408,86 @@ class MonthEndIT extends SettlementTestBase {
                 "lines?account=assets&currency=euro")) {
             get(OPS, TRIAL_BALANCE + "/" + refused).expectStatus().isBadRequest();
         }
+    }
+
+    /** Each day has transfers in its first and last microsecond. The period has two month ends and a change to summer time. */
+    @Test
+    void on_each_day_of_six_weeks_the_trial_balance_agrees_with_the_journal_and_the_tests_own_books() {
+        var zone = ZoneId.of("Europe/Berlin");
+        post(OPS, "/v1/statement-sources", """
+                {'name': '%s', 'type': 'PROVIDER', 'currency': '%s', 'startDate': '2025-02-01', 'providerAccountId': '%s',
+                 'zone': '%s'}""".formatted(provider, currency, providerAccount, zone))
+                .expectStatus()
+                .isCreated();
+        open("shop", "MERCHANT", currency);
+        var random = new Random(1);
+        List<String> kinds = List.of("CHARGE", "REFUND", "REFUND_REVERSAL", "CHARGEBACK", "CHARGEBACK_REVERSAL");
+        List<LocalDate> days =
+                LocalDate.of(2025, 2, 22).datesUntil(LocalDate.of(2025, 4, 5)).toList();
+        var gains = new TreeMap<Instant, Long>();
+        for (LocalDate day : days) {
+            Instant end = day.plusDays(1).atStartOfDay(zone).toInstant();
+            for (Instant at : List.of(day.atStartOfDay(zone).toInstant(), end.minusNanos(1000))) {
+                String kind = kinds.get(random.nextInt(kinds.size()));
+                long gain = random.nextLong(1, 5000) * (kind.matches("REFUND|CHARGEBACK") ? -1 : 1);
+                card(kind, "ref_" + gains.size(), gain, at);
+                gains.put(at, gain);
+            }
+        }
+
+        String account = "liabilities:merchants:" + merchant;
+        for (LocalDate day : days) {
+            LocalDate first = day.withDayOfMonth(1);
+            Instant start = first.atStartOfDay(zone).toInstant();
+            Instant end = day.plusDays(1).atStartOfDay(zone).toInstant();
+            var month = gains.subMap(start, end).values();
+            String query = "?format=csv&zone=" + zone;
+            List<String[]> balance = rows(TRIAL_BALANCE + "/accounts" + query + "&date=" + day, 3);
+            List<String[]> journal = rows(JOURNAL + query + "&from=" + first + "&to=" + day.plusDays(1), 5).stream()
+                    .filter(cells -> kinds.contains(cells[1]))
+                    .toList();
+
+            assertThat(balance)
+                    .as("%s", day)
+                    .hasSizeGreaterThan(1)
+                    .allSatisfy(cells -> assertThat(List.of(cents(cells[5]), cents(cells[6])))
+                            .containsExactly(sum(journal, 2, cells[2]), sum(journal, 3, cells[2])))
+                    .filteredOn(cells -> cells[2].equals(account))
+                    .flatMap(cells -> Stream.of(cells)
+                            .skip(4)
+                            .limit(4)
+                            .map(MonthEndIT::cents)
+                            .toList())
+                    .containsExactly(
+                            -sum(gains.headMap(start).values().stream()),
+                            -sum(month.stream().filter(gain -> gain < 0)),
+                            sum(month.stream().filter(gain -> gain > 0)),
+                            -sum(gains.headMap(end).values().stream()));
+            assertThat(journal)
+                    .filteredOn(cells -> cells[0].startsWith(day.toString()))
+                    .hasSize(2);
+        }
+    }
+
+    /** Those in the test's currency. */
+    private List<String[]> rows(String path, int currencyColumn) {
+        return text(get(OPS, path), 200)
+                .lines()
+                .map(line -> line.split(",", -1))
+                .filter(cells -> cells[currencyColumn].equals(currency))
+                .toList();
+    }
+
+    private static long sum(List<String[]> journal, int side, String account) {
+        return sum(journal.stream().filter(cells -> cells[side].equals(account)).map(cells -> cents(cells[4])));
+    }
+
+    private static long sum(Stream<Long> amounts) {
+        return amounts.reduce(0L, Long::sum);
+    }
+
+    private static long cents(String amount) {
+        return new BigDecimal(amount).movePointRight(2).longValueExact();
     }
 
     private List<String> file(String path) {

@@ -8,6 +8,7 @@ import dev.paysaga.account.ledger.domain.Transfer;
 import dev.paysaga.account.settlement.imports.LineInquiries;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Currency;
 import java.util.Iterator;
 import java.util.List;
@@ -180,6 +181,10 @@ public abstract class SettlementTestBase extends CardTestBase {
 
     /** Posts a card transfer with a past date, which no request can do. */
     protected UUID card(String kind, String reference, long gain, int day) {
+        return card(kind, reference, gain, Instant.parse("2025-03-%02dT12:00:00Z".formatted(day)));
+    }
+
+    protected UUID card(String kind, String reference, long gain, Instant at) {
         UUID order = newOrder();
         jdbc.sql("""
                 insert into payments (order_id, merchant_id, payer_account, merchant_account, currency, amount, state, version)
@@ -198,7 +203,7 @@ public abstract class SettlementTestBase extends CardTestBase {
                 .param("currency", currency)
                 .param("kind", kind)
                 .param("ref", reference)
-                .param("at", "2025-03-%02d 12:00Z".formatted(day))
+                .param("at", at.toString())
                 .update();
         return order;
     }
