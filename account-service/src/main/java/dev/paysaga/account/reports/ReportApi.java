@@ -186,12 +186,11 @@ class ReportApi {
             @RequestParam @Nullable String date,
             @RequestParam @Nullable String zone,
             @RequestParam(defaultValue = "json") String format,
-            Caller caller,
             HttpServletResponse response)
             throws IOException {
         ReportPeriod period = PeriodParameters.through(from, date, bookingZone(zone));
         boolean csv = isCsv(format, "json");
-        sendText(caller, response, csv, "trial-balance", out -> {
+        sendText(response, csv, "trial-balance", out -> {
             var sums = new AccountSums(period);
             reports.journalByBookingDate(period, sums);
             if (csv) {
@@ -219,7 +218,6 @@ class ReportApi {
             @RequestParam @Nullable String date,
             @RequestParam @Nullable String zone,
             @RequestParam(defaultValue = "json") String format,
-            Caller caller,
             HttpServletResponse response)
             throws IOException {
         ReportPeriod period = PeriodParameters.through(from, date, bookingZone(zone));
@@ -229,7 +227,7 @@ class ReportApi {
             throw new InvalidRequest("currency", "must be an ISO 4217 code such as EUR");
         }
         boolean csv = isCsv(format, "json");
-        sendText(caller, response, csv, "account-lines", out -> {
+        sendText(response, csv, "account-lines", out -> {
             var lines = new ArrayList<AccountEntries.Line>();
             var more = new AtomicBoolean();
             var entries = new AccountEntries(
@@ -256,11 +254,10 @@ class ReportApi {
         return zone == null || zone.isBlank() ? dates.zone().getId() : zone;
     }
 
-    private void sendText(
-            Caller caller, HttpServletResponse response, boolean csv, String name, Consumer<Consumer<String>> report)
+    private void sendText(HttpServletResponse response, boolean csv, String name, Consumer<Consumer<String>> report)
             throws IOException {
         send(
-                caller,
+                Caller.current().orElseThrow(),
                 response,
                 csv ? Csv.TYPE : MediaType.APPLICATION_JSON_VALUE,
                 name + (csv ? ".csv" : ".json"),
