@@ -233,9 +233,7 @@ class SetupPagesIT extends LedgerServer {
                 "setup/webhook",
                 "stock/receipts",
                 "stock/adjustments")) {
-            assertThat(browser.post("/" + path, fields).body())
-                    .as(path)
-                    .contains("Your role does not allow this");
+            assertThat(browser.post("/" + path, fields).body()).as(path).contains("Your role does not allow this");
         }
         assertThat(StubSetup.POSTS).isEmpty();
     }
