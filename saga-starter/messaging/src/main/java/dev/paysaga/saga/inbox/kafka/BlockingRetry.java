@@ -87,7 +87,7 @@ final class BlockingRetry implements CommonErrorHandler {
         }
     }
 
-    /** Called by the container after a successful poll. */
+    /** The next failure gets the shortest pause again. Since 4.2, Spring calls this only when the consumer stops. */
     @Override
     public void clearThreadState() {
         failuresInARow.remove();

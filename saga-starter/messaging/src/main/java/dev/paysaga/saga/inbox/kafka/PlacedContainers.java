@@ -49,8 +49,8 @@ final class PlacedContainers {
         consumers.addPostProcessor(consumer -> BoundedPolls.of(consumer, consumers.getConfigurationProperties()));
         properties.setConsumerRebalanceListener(progress);
         var container = new ConcurrentMessageListenerContainer<>(consumers, properties);
-        container.setCommonErrorHandler(
-                new BlockingRetry(backOff.firstBackOff(), backOff.maxBackOff(), progress, endsWithRestart));
+        var retry = new BlockingRetry(backOff.firstBackOff(), backOff.maxBackOff(), progress, endsWithRestart);
+        container.setCommonErrorHandler(retry);
         container.setBatchInterceptor(new BatchInterceptor<>() {
             /** Spring calls this before each poll. */
             @Override
@@ -63,6 +63,11 @@ final class PlacedContainers {
             public ConsumerRecords<byte[], byte[]> intercept(
                     ConsumerRecords<byte[], byte[]> records, Consumer<byte[], byte[]> consumer) {
                 return records;
+            }
+
+            @Override
+            public void success(ConsumerRecords<byte[], byte[]> records, Consumer<byte[], byte[]> consumer) {
+                retry.clearThreadState();
             }
         });
         return container;

@@ -36,11 +36,15 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @Timeout(600)
@@ -134,6 +138,28 @@ final class ConsumerIT {
                     .isEqualTo(IntStream.range(0, 200).mapToObj(i -> "n" + i).toList());
             assertThat(replica.parked.waiting()).isZero();
             await("the end of its trouble", () -> replica.forward().failure() == null);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_failure_after_a_success_begins_with_the_shortest_pause_again(CapturedOutput log) {
+        try (var replica = Replica.start(properties)) {
+            var attempts = new AtomicInteger();
+            replica.tally.surroundings = bumped -> {
+                if (attempts.incrementAndGet() % 2 == 1) {
+                    throw new DataAccessResourceFailureException("cut off");
+                }
+            };
+
+            for (int events = 1; events <= 3; events++) {
+                int expected = events;
+                replica.publish(new Bumped(counter(1), 1, "n"));
+                await("the retry", () -> replica.notes(1).size() == expected);
+            }
+
+            assertThat(attempts).hasValue(6);
+            assertThat(log.getAll()).contains("retried until it succeeds").doesNotContain("attempt 2");
         }
     }
 
