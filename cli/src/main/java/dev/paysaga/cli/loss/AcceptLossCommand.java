@@ -65,6 +65,7 @@ public final class AcceptLossCommand extends PaysagaCommand {
         try {
             for (String service : Databases.ALL) {
                 databases.add(connect(service));
+                databases.getLast().requirePrimaryOfService();
             }
             return accept(databases);
         } finally {

@@ -5,11 +5,13 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import dev.paysaga.cli.confirm.LossSteps;
 import dev.paysaga.cli.processes.Databases;
 import dev.paysaga.cli.processes.Sql;
+import dev.paysaga.cli.processes.StackFailure;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,14 @@ record ServiceDatabase(String service, Connection connection) {
 
     private static final String PRESENT_EVENTS =
             " from lost_events where at > (select accepted_until from recovery_progress)";
+
+    /** A table that only this service has. */
+    private static final Map<String, String> OWN_TABLE = Map.of(
+            "order", "orders",
+            "inventory", "shelves",
+            "account", "transfers",
+            "notification", "notifications",
+            "console", "published_events");
 
     private static final String NOTICE =
             "The database of %s went back in time. Its changes between %s and %s are lost. " + LossSteps.TEXT;
@@ -40,6 +50,17 @@ record ServiceDatabase(String service, Connection connection) {
 
     interface Pages {
         void accept(List<Event> events) throws SQLException;
+    }
+
+    /** A database under the wrong name would hide that the right one has processed lost events. */
+    void requirePrimaryOfService() throws SQLException {
+        if (!Sql.exists(connection, "select where to_regclass('" + OWN_TABLE.get(service) + "') is not null")) {
+            throw new StackFailure("The database given for " + service + " lacks that service's tables."
+                    + " Check its URL. If it is new, start the service first.");
+        }
+        if (Sql.exists(connection, "select where pg_is_in_recovery()")) {
+            throw new StackFailure("The database given for " + service + " is a standby. Give its primary.");
+        }
     }
 
     boolean isCompared() throws SQLException {
