@@ -182,9 +182,13 @@ final class Archiver {
             List<Point> points = repository.points();
             for (String other : repository.archives(Point.installationOf(archive))) {
                 // A later one has just begun.
-                if (other.compareTo(archive) < 0
-                        && points.stream().noneMatch(point -> point.archive().equals(other))) {
+                if (other.compareTo(archive) >= 0) {
+                    continue;
+                }
+                if (points.stream().noneMatch(point -> point.archive().equals(other))) {
                     repository.delete(other);
+                } else {
+                    sources.forEach(source -> repository.expire(other, source, false));
                 }
             }
             for (Source source : sources) {
