@@ -30,8 +30,10 @@ public final class ConfirmCommand extends ServiceCommand {
                 "notification",
                 "Correct addresses, rotate replaced secrets, and delete unwanted endpoints. Webhooks wait meanwhile."),
         PROVIDER_ACCOUNT("account", "Disable those that were disabled in the lost time."),
-        WITHDRAWALS("account", "Send the lost deposits again, and block the wallets that were blocked."),
-        WALLET_PAYMENTS("account", "Send the lost withdrawals again, or orders can spend that money.");
+        WITHDRAWALS("account", "Open the lost wallets, and send the lost deposits again."),
+        WALLET_PAYMENTS(
+                "account",
+                "Send the lost withdrawals again, and then repeat the blocks, or orders can spend that money.");
 
         final String service;
         final String before;

@@ -7,9 +7,9 @@ public final class LossSteps {
             Access and spending are suspended; ./paysaga confirm lists them. \
             (1) Revoke the API keys and remove the operators that were revoked or removed in that time. Confirm the others. \
             (2) Repeat that time's changes to webhook endpoints, their secrets and Stripe accounts. Confirm those. \
-            (3) From your shop's records, send that time's deposits, stock receipts and account blocks again, with their original numbers. \
-            (4) Confirm the withdrawals, and send the lost ones again. Only then confirm the wallet payments. \
-            (5) Send the lost wallet orders, wallet refunds and cancellations again. \
+            (3) From your shop's records, open that time's accounts again. Then send its deposits, stock receipts and stock adjustments, with their original numbers. \
+            (4) Confirm the withdrawals, send the lost ones again, and then block and close the accounts that were blocked or closed. Only then confirm the wallet payments. \
+            (5) Send the lost wallet orders, wallet refunds and cancellations again. If their wallet was blocked later, unblock it meanwhile. \
             (6) Each lost card payment has a work order of its own. Do not charge those payers again. \
             Card captures and refunds come back from the provider by themselves. Correct the stock for lost card orders. \
             (7) Personal data that was erased in that time is back. Erase it again. \
