@@ -76,6 +76,7 @@ class OpenPagesIT extends LedgerServer {
         browser.driver().get("about:blank");
         block(List.of());
         jdbc.update("delete from actions");
+        WEBHOOKS.disabledBecause = "\"GONE\"";
         StubOrders.clear();
         StubScript.clear();
     }
@@ -99,6 +100,8 @@ class OpenPagesIT extends LedgerServer {
                 "/webhooks/several?row=notification:" + StubWebhooks.FIRST
             })
     void every_form_keeps_its_input_after_back_and_is_sent_once(String page) {
+        // Nothing can be resent to a disabled endpoint.
+        WEBHOOKS.disabledBecause = "null";
         String address = page.replace("ORDER", StubOrders.add("K-7", "").toString());
         open(address);
         run(
