@@ -100,8 +100,9 @@ final class Witness {
             send();
             failing = false;
         } catch (KafkaException e) {
-            if (!failing && copy.isRunning()) {
-                log.info("Kafka lacks the database's latest progress; this is retried: {}", e.toString());
+            // Until the first comparison there is no step to lack, and the broker may still be starting.
+            if (compared && !failing && copy.isRunning()) {
+                log.info("Kafka lacks the database's latest progress; this is retried: {}", e.getMessage());
             }
             failing = true;
         }
