@@ -23,6 +23,10 @@ public final class Wording {
     private static final Pattern REFUND = Pattern.compile(
             "(?:(R)efund |refund |(?<![\\w/-]))(~(?:cancel|(?:kept|paid)-\\d+|(?:re|pyr)_\\w+))(?![\\w/-])");
 
+    /** Advice for programs. The console sends the key itself. */
+    private static final Pattern RETRY =
+            Pattern.compile("(?:[;.] [Rr]etry with the same| with a new) Idempotency-Key");
+
     private static final Map<String, String> ACTIONS = Map.of(
             "WRITE_OFF", "a write-off",
             "PAY_OUT", "a payout",
@@ -99,7 +103,7 @@ public final class Wording {
             return StringUtils.capitalize(
                     plain(detail.replaceAll("[Ww]ork order " + Pattern.quote(id), "this work order"), ACTIONS));
         }
-        return plain(detail);
+        return plain(RETRY.matcher(detail).replaceAll(""));
     }
 
     /** As its form labels it: {@code openingBalance} is “Opening balance”. */

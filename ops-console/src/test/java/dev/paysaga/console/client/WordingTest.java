@@ -29,6 +29,9 @@ class WordingTest {
             {"workOrderId": "7", "detail": "RETRY is no way to resolve work order 7."}          | A retry is no way to resolve this work order.
             {"type": "urn:paysaga:problem:forbidden", "detail": "This needs the scope ops:x."}  | Your role does not allow this.
             {"detail": "Choose WRITE_OFF.", "refusalDetail": "Send no money yet."}              | Send no money yet.
+            {"detail": "Nothing was changed; retry with the same Idempotency-Key."}             | Nothing was changed.
+            {"detail": "The service is unavailable. Retry with the same Idempotency-Key."}      | The service is unavailable.
+            {"detail": "Once it is paid, retry with a new Idempotency-Key."}                    | Once it is paid, retry.
             {}                                                                                  | HTTP status 400
             """)
     void a_refusal_is_worded_for_staff(String problem, String text) {
