@@ -22,7 +22,7 @@ data:
   SERVER_FORWARD_HEADERS_STRATEGY: native
   # Operators need this scope, besides ops, for every action that can move money.
   SAGA_OPS_MONEYSCOPE: ops:money
-  # What one operator may move without a second approval, within 24 hours, in each of order-service and account-service.
+  # What one operator may move without a second approval, within 24 hours, in all services together.
   # Add a line for each of your currencies: the others have the limit 0. See docs/operate/access.md.
   SAGA_OPS_APPROVALLIMITS_EUR: "1000.00"
   # https://api.stripe.com turns card payments on. Live keys also need ACCOUNT_CARDS_LIVE: see docs/integrate/cards.md.
