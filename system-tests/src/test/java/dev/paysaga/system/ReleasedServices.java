@@ -41,6 +41,10 @@ final class ReleasedServices implements AutoCloseable {
 
     private final Map<String, ConfigurableApplicationContext> running = new HashMap<>();
     private final Map<String, ReleasedDatabase> released = new HashMap<>();
+
+    /** On a shared one, the services would find events of earlier tests that their databases lack, and stay closed. */
+    private final KafkaBroker broker = KafkaBroker.start();
+
     private final String version;
     private final Path folder;
     private final String receiver;
@@ -74,7 +78,7 @@ final class ReleasedServices implements AutoCloseable {
         if (released(name).has("webhook_endpoints")) {
             redirectWebhooks(jdbc);
         }
-        Map<String, Object> properties = TestServers.properties(database, KafkaBroker.shared());
+        Map<String, Object> properties = TestServers.properties(database, broker);
         properties.put("spring.config.location", "file:" + resources(name).resolve("application.yml"));
         properties.put("spring.flyway.locations", "filesystem:" + migrations(name));
         properties.put("saga.consumer.enabled", false);
@@ -171,5 +175,6 @@ final class ReleasedServices implements AutoCloseable {
     @Override
     public void close() {
         running.values().forEach(ConfigurableApplicationContext::close);
+        broker.close();
     }
 }
