@@ -3,6 +3,7 @@ package dev.paysaga.system;
 import static dev.paysaga.system.CardShop.STACK;
 import static dev.paysaga.system.CardShop.accepted;
 import static dev.paysaga.system.CardShop.eventually;
+import static dev.paysaga.system.CardShop.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paysaga.sandbox.Operation;
@@ -27,6 +28,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Order(SharedStack.FIRST + 50)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CardOutagesIT {
+    private static final String REFUSED =
+            "select count(lost_until) from recovery_progress, recovery_fence where compared_for = database_run()";
+
     @AutoClose
     private static CardShop authorizedBeforeRestart;
 
@@ -51,7 +55,7 @@ class CardOutagesIT {
 
     @Test
     @Order(1)
-    void a_restore_from_before_a_refunded_order_creates_no_new_page_or_refund() {
+    void a_copy_from_before_a_refunded_order_creates_no_new_page_or_refund_and_the_complete_one_opens() {
         STACK.kill("account-db");
         SharedStack.PAYSAGA.copyData("account-db", "account-backup");
         STACK.start("account-db");
@@ -61,14 +65,25 @@ class CardOutagesIT {
 
         STACK.kill("account");
         STACK.kill("account-db");
+        SharedStack.PAYSAGA.copyData("account-db", "account-complete");
         SharedStack.PAYSAGA.copyData("account-backup", "account-db");
         STACK.start("account-db");
         assertThat(shop.transfers()).isEmpty();
         // The provider forgets its idempotency keys, so a repeated call would take effect again.
         provider.advance(Duration.ofDays(2));
-        STACK.start("account");
+        try {
+            STACK.launch("account");
 
-        eventually(() -> assertThat(shop.balance()).isEqualTo(700));
+            eventually(() -> assertThat(sql("account", REFUSED)).containsExactly("1"));
+            assertThat(shop.transfers()).isEmpty();
+            assertThat(provider.books().payments()).hasSize(1);
+        } finally {
+            STACK.kill("account-db");
+            SharedStack.PAYSAGA.copyData("account-complete", "account-db");
+            STACK.start("account-db");
+        }
+
+        eventually(() -> assertThat(STACK.isHealthy("account")).isTrue());
         shop.awaitSettled("PARTIALLY_REFUNDED", 700, "CHARGE", "REFUND");
     }
 
