@@ -33,6 +33,8 @@ x-service: &service
   # After a reboot, Docker ignores depends_on.
   entrypoint: [bash, -c, 'trap exit TERM; until [ -e /gate/compared ]; do sleep 1; done; exec /app/start "$$@"', service]
   volumes: ["gate:/gate:ro"]
+  # Added to those of docker-compose.yml.
+  networks: [broker]
 
 x-service-environment: &service-environment
   JDK_JAVA_OPTIONS: ${PAYSAGA_SERVICE_OPTS:--XX:TieredStopAtLevel=1 -Xss512k -XX:ReservedCodeCacheSize=48m -XX:+UseCompactObjectHeaders -XX:TrimNativeHeapInterval=10000}
@@ -47,7 +49,7 @@ x-command-line: &command-line
   <<: *added
   image: ${COMPOSE_PROJECT_NAME}/cli:${PAYSAGA_IMAGE_TAG:-installed}
   pull_policy: never
-  networks: [bus, edge, provider, order-data, inventory-data, account-data, notification-data, console-data]
+  networks: [bus, broker, edge, provider, order-data, inventory-data, account-data, notification-data, console-data]
   env_file: [{ path: "${PAYSAGA_STATE:?}/backup.env", required: false }]
   # The base image would get an unused volume there.
   tmpfs: [/var/lib/postgresql/data]
@@ -115,6 +117,7 @@ services:
   kafka:
     <<: *logged
     ports: !reset []
+    networks: !override [broker]
     environment:
       # Kafka relies on replicas instead of fsync. Without either, a power cut would lose events that the relays count as sent.
       KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1
@@ -126,6 +129,7 @@ services:
   registry:
     <<: *logged
     ports: !reset []
+    networks: !override [broker]
     environment:
       JAVA_OPTS_APPEND: -Xms32m -Xmx96m -XX:TieredStopAtLevel=1 -Xss512k -XX:TrimNativeHeapInterval=10000
       MALLOC_ARENA_MAX: 2
@@ -135,7 +139,7 @@ services:
     <<: *service
     image: ${COMPOSE_PROJECT_NAME}/order:${PAYSAGA_IMAGE_TAG:-installed}
     ports: !reset []
-    networks: !override [bus, order-data, edge]
+    networks: !override [bus, broker, order-data, edge]
     environment:
       <<: *service-environment
       SPRING_APPLICATION_JSON: !reset null
@@ -185,7 +189,7 @@ services:
     <<: *service
     image: ${COMPOSE_PROJECT_NAME}/console:${PAYSAGA_IMAGE_TAG:-installed}
     ports: !reset []
-    networks: !override [bus, console-data, edge]
+    networks: !override [bus, broker, console-data, edge]
     environment:
       <<: *service-environment
       SPRING_APPLICATION_JSON: !reset null
@@ -301,6 +305,11 @@ services:
 
 networks:
   edge: {}
+  # Kafka and the registry have no login, and Docker lets the server's own processes into any network in which the server has an address.
+  # Docker 28 calls these settings "gateway_mode_ipv4: isolated".
+  broker:
+    internal: true
+    driver_opts: { com.docker.network.bridge.inhibit_ipv4: "true" }
 
 volumes:
   caddy: {}

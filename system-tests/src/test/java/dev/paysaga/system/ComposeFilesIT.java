@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paysaga.cli.processes.Await;
 import dev.paysaga.cli.processes.Layout;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -345,6 +347,36 @@ final class ComposeFilesIT {
                 .satisfies(limits -> assertThat(
                                 limits.stream().mapToLong(limit -> limit).sum())
                         .isLessThanOrEqualTo(3584L << 20));
+    }
+
+    @Test
+    void a_server_has_no_address_in_the_networks_of_kafka_and_the_registry() throws IOException {
+        docker.with("PAYSAGA_DOMAIN", "pay.localhost")
+                .with("PAYSAGA_PUBLIC_URL", "https://pay.localhost")
+                .with("PAYSAGA_OWNER", "0:0");
+        String server = clone.resolve(SERVER).toString();
+        try {
+            succeeds("--file", server, "up", "--wait", "kafka", "registry");
+            succeeds("--file", server, "exec", "-T", "registry", "bash", "-c", "exec 3<>/dev/tcp/kafka/19092");
+
+            for (String container : List.of("paysaga-files-kafka-1", "paysaga-files-registry-1")) {
+                JsonNode networks = new ObjectMapper()
+                        .readTree(docker.program("docker", "inspect", container).output())
+                        .findPath("Networks");
+                assertThat(networks.findValuesAsText("NetworkID")).isNotEmpty();
+                for (String id : networks.findValuesAsText("NetworkID")) {
+                    // The JDK lists no interface that has no address at all.
+                    assertThat(Path.of("/sys/class/net/br-" + id.substring(0, 12)))
+                            .exists();
+                    assertThat(Stream.ofNullable(NetworkInterface.getByName("br-" + id.substring(0, 12)))
+                                    .flatMap(NetworkInterface::inetAddresses))
+                            .noneMatch(Inet4Address.class::isInstance);
+                }
+                assertThat(networks.findValuesAsText("GlobalIPv6Address")).containsOnly("");
+            }
+        } finally {
+            compose("--file", server, "down", "--volumes");
+        }
     }
 
     @Test
