@@ -52,7 +52,7 @@ refuse_other_data() {
 }
 
 install_server() {
-    local name='' live='' limits=() no_limits='' response variable certificate draft=$settings.new
+    local name='' live='' limits=() no_limits='' was_live='' response variable certificate draft=$settings.new
     while [ $# -gt 0 ]; do
         case $1 in
             --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
@@ -90,6 +90,8 @@ install_server() {
 
     prepare_state
     lock
+    # Such a server has only lost its images, and may keep its backups where they are.
+    [[ ! -e $settings || -e $state/installing ]] || ! is_live || ! has_data || was_live=yes
     touch "$state/installing"
     if [ -e "$settings" ]; then install -m 600 "$settings" "$draft"; else install -m 600 "$home/deploy/server/server.env" "$draft"; fi
     [ -z "$name" ] || replace_settings "$draft" PAYSAGA_DOMAIN "PAYSAGA_DOMAIN=$name"
@@ -108,7 +110,7 @@ install_server() {
     build_images
     rm -rf "$upgrading"
     install_release
-    ! is_live || has_data || check_live_backups || fail "Nothing was started. When you have corrected $state/backup.env, repeat this command."
+    ! is_live || [ -n "$was_live" ] || check_live_backups || fail "Nothing was started. When you have corrected $state/backup.env, repeat this command."
     start || fail "Not all containers have started. When you have repaired the cause, repeat this command."
     print_summary
     rm "$state/installing"

@@ -286,6 +286,15 @@ class ServerScriptTest {
     }
 
     @Test
+    void live_keys_need_them_also_after_a_failed_installation_has_created_databases() throws Exception {
+        environment.put("FAILS", " up ");
+        assertRefused(run("install --domain a.example --test-mode"), "Not all containers have started");
+        environment.putAll(Map.of("VOLUMES", "order-db", "FAILS", "--check-live"));
+
+        assertRefused(run("install --live"), "Nothing was started");
+    }
+
+    @Test
     void up_notices_a_new_domain() throws Exception {
         installed();
         run("up");
