@@ -2,29 +2,32 @@ package dev.paysaga.system;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.paysaga.cli.processes.Databases;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Bursts of wallet orders at a server, in turn with and without its container {@code backup}. Run it on an idle machine:
  *
- * <pre>mvn verify -pl system-tests -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=ArchiveBenchmark -Dpaysaga.pairs=5</pre>
+ * <pre>mvn verify -pl system-tests -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=ArchiveBenchmark -Dpaysaga.pairs=4</pre>
  */
 @ExtendWith(DockerEngine.class)
 final class ArchiveBenchmark {
 
     /** Two points of the archive. */
-    private static final Duration BURST = Duration.ofSeconds(80);
+    private static final Duration LENGTH = Duration.ofSeconds(80);
 
     private static final int CLIENTS = 32;
+    private static final int ORDERS_PER_CLIENT = 50;
     private static final String BACKUP = "paysaga-test-server-backup-1";
 
     /** In microseconds, with either version of cgroups. */
@@ -39,58 +42,72 @@ final class ArchiveBenchmark {
         server.install();
         try (Server.Client api = server.client(server.createKey("burst"))) {
             new ServerLoad(api, server.sandbox("burst"), 1).close();
-            burst(api);
-            for (int pair = 0; pair < Integer.getInteger("paysaga.pairs", 5); pair++) {
-                long all = cpuTime(Server.all("ps"));
-                long archive = cpuTime(BACKUP);
-                double with = burst(api);
-                double share = (double) (cpuTime(BACKUP) - archive) / (cpuTime(Server.all("ps")) - all);
-                server.succeed("docker stop " + BACKUP);
-                double without = burst(api);
-                server.succeed("docker start " + BACKUP + " && ./paysaga backup");
-                System.out.printf(
-                        "%.1f orders per second with the archive, %.1f without: %.3f. Its share of the CPU time: %.1f%%%n",
-                        with, without, with / without, 100 * share);
+            bursts(api);
+            // Each pair reverses the order of the one before, because the tables grow and the machine's speed drifts.
+            for (int turn = 1; turn <= 2 * Integer.getInteger("paysaga.pairs", 4); turn++) {
+                if (turn / 2 % 2 == 0) {
+                    measureWithArchive(api);
+                } else {
+                    server.succeed("docker stop " + BACKUP);
+                    System.out.printf("Without the archive: %.1f orders per second%n", bursts(api));
+                }
             }
         } finally {
+            Files.writeString(
+                    Path.of("target", "measured-server.log"),
+                    server.shell("./paysaga logs --no-color").output());
             server.deleteContainersAndVolumes();
         }
     }
 
+    private void measureWithArchive(Server.Client api) {
+        server.succeed("docker start " + BACKUP + " && ./paysaga backup");
+        long all = cpuTime(Server.all("ps"));
+        long archive = cpuTime(BACKUP);
+        double rate = bursts(api);
+        System.out.printf(
+                "With the archive: %.1f orders per second. Its container's share of the CPU time: %.1f%%%n",
+                rate, 100.0 * (cpuTime(BACKUP) - archive) / (cpuTime(Server.all("ps")) - all));
+    }
+
     /** Paid orders per second. */
-    private double burst(Server.Client api) {
-        Instant begin = Instant.now();
+    private double bursts(Server.Client api) {
+        // A backup makes checkpoints, after which PostgreSQL logs whole pages.
+        Databases.ALL.forEach(service -> server.sql(service, "checkpoint"));
         long before = count("state = 40");
+        Instant begin = Instant.now();
+        int placed = 0;
+        for (; Instant.now().isBefore(begin.plus(LENGTH)); placed += CLIENTS * ORDERS_PER_CLIENT) {
+            burst(api);
+        }
+        long millis = Duration.between(begin, Instant.now()).toMillis();
+        long paid = count("state = 40") - before;
+        System.out.printf("%d of %d orders were paid in %d ms%n", paid, placed, millis);
+        return paid * 1000.0 / millis;
+    }
+
+    private void burst(Server.Client api) {
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int client = 0; client < CLIENTS; client++) {
                 String wallet = "w" + client % 10;
                 clients.execute(() -> {
-                    while (Instant.now().isBefore(begin.plus(BURST))) {
-                        var line = Map.of("sku", "tea", "quantity", 1, "unitPrice", 1);
-                        String number = UUID.randomUUID().toString();
-                        var order = Map.of(
-                                "outTradeNo",
-                                number,
-                                "currency",
-                                "EUR",
-                                "lines",
-                                List.of(line),
-                                "payerAccountId",
-                                wallet);
-                        if (api.send("/v1/orders", order).status() >= 400) {
-                            // The merchant has reached its limit of orders in progress.
-                            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
-                        }
+                    for (int order = 0; order < ORDERS_PER_CLIENT; order++) {
+                        place(api, wallet);
                     }
                 });
             }
         }
-        await().pollInterval(Duration.ofSeconds(1))
+        await().pollInterval(Duration.ofMillis(300))
                 .atMost(Duration.ofMinutes(5))
                 .until(() -> count("state < 40") == 0);
-        return (count("state = 40") - before)
-                * 1000.0
-                / Duration.between(begin, Instant.now()).toMillis();
+    }
+
+    private static void place(Server.Client api, String wallet) {
+        var lines = List.of(Map.of("sku", "tea", "quantity", 1, "unitPrice", 1));
+        String number = UUID.randomUUID().toString();
+        api.succeed(
+                "/v1/orders",
+                Map.of("outTradeNo", number, "currency", "EUR", "lines", lines, "payerAccountId", wallet));
     }
 
     private long count(String condition) {
