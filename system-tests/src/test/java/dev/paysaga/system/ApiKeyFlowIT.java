@@ -98,12 +98,10 @@ class ApiKeyFlowIT {
         String request = "{\"merchantId\": \"leashop\", \"name\": \"%s\", \"scopes\": [\"orders:read\"]}";
         String spare = post(lea, "/v1/api-keys", request.formatted("spare")).text("secret");
         String used = post(lea, "/v1/api-keys", request.formatted("shop")).text("secret");
-        String secret = services.post(
-                        "notification",
-                        "/v1/merchants/leashop/webhook-endpoints",
-                        "{\"url\": \"http://127.0.0.1:1/\"}",
-                        lea)
-                .text("secret");
+        String endpoint = "{\"url\": \"" + PAYSAGA.stack().ports().sandboxUrl() + "/unused\"}";
+        Answer created = services.post("notification", "/v1/merchants/leashop/webhook-endpoints", endpoint, lea);
+        String secret = created.text("secret");
+        assertThat(secret).as(created::toString).startsWith("whsec_");
         assertThat(get(used, "/v1/orders").status()).isEqualTo(200);
         Await.until(
                 "the use is recorded",

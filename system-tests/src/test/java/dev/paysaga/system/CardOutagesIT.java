@@ -1,15 +1,19 @@
 package dev.paysaga.system;
 
+import static dev.paysaga.system.CardShop.SERVICES;
 import static dev.paysaga.system.CardShop.STACK;
 import static dev.paysaga.system.CardShop.accepted;
 import static dev.paysaga.system.CardShop.eventually;
 import static dev.paysaga.system.CardShop.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paysaga.cli.client.Answer;
+import dev.paysaga.cli.processes.Probe;
 import dev.paysaga.sandbox.Operation;
 import dev.paysaga.sandbox.SandboxAccount;
 import dev.paysaga.sandbox.SandboxFault;
 import dev.paysaga.sandbox.TestCard;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -75,6 +79,8 @@ class CardOutagesIT {
             STACK.launch("account");
 
             eventually(() -> assertThat(sql("account", REFUSED)).containsExactly("1"));
+            // The comparison comes early in the service's start, so the rest would not have run yet.
+            eventually(this::assertPaymentIsRefused);
             assertThat(shop.transfers()).isEmpty();
             assertThat(provider.books().payments()).hasSize(1);
         } finally {
@@ -142,5 +148,14 @@ class CardOutagesIT {
         authorizedBeforeRestart.awaitSettled("CANCELED", 0);
         assertThat(authorizedBeforeRestart.order().text("reason")).isEqualTo("AUTHORIZATION_EXPIRED");
         assertThat(authorizedBeforeRestart.capture("C-1").status()).isEqualTo(409);
+    }
+
+    private void assertPaymentIsRefused() throws IOException {
+        int port = STACK.ports().of("account").number();
+        assertThat(Probe.listens(port)).isTrue();
+        String path = "/v1/payments/" + shop.orderId;
+        Answer refused = SERVICES.attempt("account", "GET", path, null, shop.merchant.token(), null);
+        assertThat(refused.status()).isEqualTo(503);
+        assertThat(refused.text("detail")).contains("went back in time");
     }
 }
