@@ -74,7 +74,7 @@
     <div class="line"><span>Charged</span> <span>${order.money(order.payerBalance().taken())}</span></div>
     @endif
     @if(order.payerBalance().returned() > 0)
-    <div class="line"><span>Returned to you</span> <span>${order.money(order.payerBalance().returned())}</span></div>
+    <div class="line"><span>${order.isDisputed() ? "Refunded or taken back by your bank" : "Returned to you"}</span> <span>${order.money(order.payerBalance().returned())}</span></div>
     @endif
   </section>
   @if(demo)

@@ -12,7 +12,7 @@
       !{Standing standing = Standing.of(order, false);}
       <a href="${Order.path(order.outTradeNo())}">${order.outTradeNo()}</a>
       <span class="status ${standing.tone()}">${standing.label()}</span>
-      <span class="amount">${order.money(order.amount())}</span>
+      <span class="amount">${order.money(order.payerBalance().taken() > 0 ? order.payerBalance().taken() : order.amount())}</span>
     </div>
     @else
     <p>There are no orders yet.</p>

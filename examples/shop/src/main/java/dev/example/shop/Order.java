@@ -61,7 +61,7 @@ public record Order(
     }
 
     /** Whether a dispute is open, or has taken money back. */
-    boolean isDisputed() {
+    public boolean isDisputed() {
         return disputes.stream().anyMatch(dispute -> dispute.open() || dispute.withdrawn() > 0);
     }
 

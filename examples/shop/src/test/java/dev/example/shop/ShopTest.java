@@ -352,6 +352,20 @@ class ShopTest {
         }
     }
 
+    @Test
+    void money_that_a_dispute_has_withdrawn_is_not_called_returned() throws Exception {
+        script("PAID", 1500, -1500, "open", null);
+
+        assertThat(get(PAGE).body()).contains("taken back by your bank").doesNotContain("Returned to you");
+    }
+
+    @Test
+    void the_list_shows_what_was_charged_after_a_partial_capture() throws Exception {
+        orders = ORDERS.replace("\"taken\": 1500", "\"taken\": 600");
+
+        assertThat(get("/orders").body()).contains("6.00 EUR").doesNotContain("15.00 EUR");
+    }
+
     private void script(String status, long returned, long owed, String risk, String failed) {
         String dispute =
                 "\"disputes\": [{\"open\": %s, \"withdrawn\": %d}]".formatted(risk.matches("open|inquiry"), returned);
