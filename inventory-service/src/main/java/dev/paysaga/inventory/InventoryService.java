@@ -111,12 +111,12 @@ public final class InventoryService {
     }
 
     private static Problem exceedsAvailable(Shelf shelf) {
-        return Problem.of(
-                        HttpStatus.UNPROCESSABLE_CONTENT,
-                        "adjustment-exceeds-available",
-                        "Only " + shelf.available() + " of the " + shelf.onHand() + " units of " + shelf.sku()
-                                + " can be removed: the others are reserved for orders. Remove fewer, or make a new"
-                                + " adjustment when those orders are paid or canceled.")
+        String detail = shelf.available() == shelf.onHand()
+                ? "The stock of " + shelf.sku() + " is only " + shelf.onHand() + ". Remove fewer."
+                : "Only " + shelf.available() + " of the " + shelf.onHand() + " units of " + shelf.sku()
+                        + " can be removed: the others are reserved for orders. Remove fewer, or make a new"
+                        + " adjustment when those orders are paid or canceled.";
+        return Problem.of(HttpStatus.UNPROCESSABLE_CONTENT, "adjustment-exceeds-available", detail)
                 .with("available", shelf.available());
     }
 }

@@ -75,6 +75,18 @@ class AdjustmentApiIT extends InventoryTestBase {
     }
 
     @Test
+    void a_refusal_blames_no_orders_if_nothing_is_reserved() {
+        jdbc.sql("update shelves set reserved = 0 where merchant_id = ?")
+                .param(merchant)
+                .update();
+
+        adjust("A1", "tea", -11)
+                .expectBody()
+                .jsonPath("$.detail")
+                .isEqualTo("The stock of tea is only 10. Remove fewer.");
+    }
+
+    @Test
     void a_repeated_adjustment_is_applied_once_and_gets_the_same_answer() {
         byte[] first = body(adjust("A1", "tea", -2));
         byte[] second = body(adjust("A1", "tea", -2).expectStatus().isCreated());
