@@ -42,7 +42,7 @@
 <tr>
 <td data-label="Opened">@template.part.time(at = order.openedAt())</td>
 <td data-label="Work order"><a class="open" href="${frame.root()}/work-orders/account/${order.id().toString()}">${Text.words(order.kind())}</a><div class="more">${order.summary()}</div></td>
-<td data-label="Merchant">${order.merchantId()}</td>
+<td data-label="Merchant">${Text.merchant(order.merchantId())}</td>
 <td class="number" data-label="Amount">@if(order.amount() != null)${Amounts.format(order.amount(), currency)}@endif</td>
 </tr>
 @endfor

@@ -12,7 +12,6 @@
 @endif
 <div class="narrow">
 <dl class="facts">
-<div><dt>State</dt><dd>${Text.words(page.state())}</dd></div>
 <div><dt>Amount</dt><dd>${order.format(order.charged())}</dd></div>
 @if(action == OrderAction.REFUND && page.isPossible())<div><dt>Refundable</dt><dd>${order.format(order.refundable())}</dd></div>@endif
 @if(action == OrderAction.REFUND && order.balance().returning() > 0)<div><dt>Already returned or pending</dt><dd>${order.format(order.balance().returning())}</dd></div>@endif
@@ -22,7 +21,7 @@
 @if(action == OrderAction.REFUND && order.hasWaitingRefund())
 <p>A refund of this order waits for an answer. Answer its work order “Refund unclear” first. <a href="${frame.root()}/orders/${page.id().toString()}">Back to the order</a></p>
 @elseif(!page.isPossible())
-<p>This action is not available: the order is ${page.state()}${action == OrderAction.REFUND ? " and has no refundable amount" : ""}. <a href="${frame.root()}/orders/${page.id().toString()}">Back to the order</a></p>
+<p>This action is not available${action == OrderAction.REFUND ? ": the order has no refundable amount" : " in the order's present state"}. <a href="${frame.root()}/orders/${page.id().toString()}">Back to the order</a></p>
 @elseif(!frame.mayAct() || !frame.mayMoveMoney())
 @template.part.notAllowed(frame = frame)
 @else

@@ -12,7 +12,7 @@ docker compose kill account                               # the orders wait
 docker compose start account                              # they complete
 docker compose run --rm paysaga reconcile --wait 180      # nothing was lost</pre>
 @endif
-<div id="status" hx-get="${frame.root()}/system/status" hx-trigger="load, every 10s" hx-swap="innerHTML"></div>
+<div id="status" hx-get="${frame.root()}/system/status" hx-trigger="load, every 2s" hx-swap="innerHTML"></div>
 <div hx-get="${frame.root()}/system/state" hx-trigger="every 2s" hx-swap="innerHTML">
 @template.part.system(frame = frame, page = page)
 </div>

@@ -3,7 +3,7 @@
 @import dev.paysaga.console.webhook.WebhookPages.ListContent
 @param Frame frame
 @param ListContent page
-@template.layout(frame = frame, title = "Webhooks", content = @`
+@template.layout(frame = frame, title = "Webhooks", refresh = 5, content = @`
 <p class="lead">Failing endpoints, and webhooks that have not reached their merchant.</p>
 @template.part.missing(missing = page.missing())
 @template.part.suspended(suspended = page.suspended())

@@ -39,7 +39,7 @@
 <td data-label="Opened">@template.part.time(at = row.item().openedAt())</td>
 <td><a class="open" href="${frame.root()}/work-orders/${row.service()}/${row.item().id().toString()}">${Text.words(row.item().kind())}</a><div class="more">${row.item().summary()}</div></td>
 <td data-label="Amount" class="number">${row.item().stake()}</td>
-<td data-label="Merchant">${row.item().merchantId()}</td>
+<td data-label="Merchant">${Text.merchant(row.item().merchantId())}</td>
 <td data-label="Service">${row.service()}</td>
 <td data-label="Status"><span class="state ${row.item().isOpen() ? "warn" : "good"}">${row.item().awaitsApproval() ? row.item().isVoid() ? "Outdated" : "Awaiting approval" : Text.words(row.item().status())}</span></td>
 </tr>

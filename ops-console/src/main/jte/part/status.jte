@@ -7,7 +7,7 @@
 !{var disk = status.disk();}
 !{var backups = status.backups();}
 @if(!status.problems().isEmpty())
-<div class="note bad"><p><strong>The status check fails.</strong> ${String.join(" ", status.problems())} For advice, run <code>${page.doctor()}</code>.</p></div>
+<div class="note bad"><p><strong>The status check failed at @template.part.time(at = status.at()).</strong> ${String.join(" ", status.problems())} For advice, run <code>${page.doctor()}</code>.</p></div>
 @endif
 @if(disk != null || backups != null)
 <p>

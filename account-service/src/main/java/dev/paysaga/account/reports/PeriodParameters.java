@@ -21,7 +21,7 @@ final class PeriodParameters {
         Instant start = time("from", from, where);
         Instant end = time("to", to, where);
         if (start != null && end != null && !end.isAfter(start)) {
-            throw new InvalidRequest("to", "must be after from; the period ends before it");
+            throw new InvalidRequest("to", "must be after the period's start, and is not included");
         }
         return new ReportPeriod(start, end, where);
     }

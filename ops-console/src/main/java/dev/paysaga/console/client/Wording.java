@@ -24,8 +24,7 @@ public final class Wording {
             "(?:(R)efund |refund |(?<![\\w/-]))(~(?:cancel|(?:kept|paid)-\\d+|(?:re|pyr)_\\w+))(?![\\w/-])");
 
     /** Advice for programs. The console sends the key itself. */
-    private static final Pattern RETRY =
-            Pattern.compile("(?:[;.] [Rr]etry with the same| with a new) Idempotency-Key");
+    private static final Pattern RETRY = Pattern.compile("(?:[;.] [Rr]etry with the same| with a new) Idempotency-Key");
 
     private static final Map<String, String> ACTIONS = Map.of(
             "WRITE_OFF", "a write-off",
@@ -41,6 +40,9 @@ public final class Wording {
             "BALANCE_LIMIT", "at its balance limit",
             "paysTo", "“Pays to”",
             "refundNo", "refund number");
+
+    /** Fields whose labels do not follow from their names. */
+    private static final Map<String, String> LABELS = Map.of("from", "From", "to", "Up to", "zone", "Time zone");
 
     /** These read well in lower case. */
     private static final Set<String> STATES = Set.of(
@@ -108,6 +110,9 @@ public final class Wording {
 
     /** As its form labels it: {@code openingBalance} is “Opening balance”. */
     private static String field(String name) {
+        if (LABELS.get(name) instanceof String label) {
+            return "“" + label + "”";
+        }
         return name.matches("[a-z]+([A-Z][a-z]+)+")
                 ? "“" + StringUtils.capitalize(name.replaceAll("(?=[A-Z])", " ").toLowerCase(Locale.ROOT)) + "”"
                 : name;

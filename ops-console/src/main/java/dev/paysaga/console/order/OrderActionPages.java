@@ -11,7 +11,6 @@ import dev.paysaga.console.order.domain.Retries;
 import dev.paysaga.console.page.Pages;
 import dev.paysaga.console.page.Text;
 import dev.paysaga.events.Amounts;
-import dev.paysaga.reconciliation.OrderState;
 import dev.paysaga.saga.Names;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,10 +71,6 @@ public class OrderActionPages {
 
         public boolean isPossible() {
             return order.actions().contains(action);
-        }
-
-        public String state() {
-            return Text.words(OrderState.name(order.state())).toLowerCase(Locale.ROOT);
         }
 
         private Content refused(String why) {

@@ -1,5 +1,6 @@
 package dev.paysaga.console.page;
 
+import dev.paysaga.console.client.AccountItem;
 import dev.paysaga.console.client.Wording;
 import dev.paysaga.events.Amounts;
 import java.net.URLEncoder;
@@ -31,6 +32,11 @@ public final class Text {
     public static String shortId(UUID id) {
         String text = id.toString();
         return "…" + text.substring(text.length() - SHORT_ID);
+    }
+
+    /** Empty for the ledger itself, which owns the suspense accounts. */
+    public static String merchant(@Nullable String merchantId) {
+        return merchantId == null || merchantId.equals(AccountItem.LEDGER) ? "" : merchantId;
     }
 
     /** An amount with its sign, such as {@code +6.00 EUR}; empty for zero. */

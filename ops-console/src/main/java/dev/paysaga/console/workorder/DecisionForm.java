@@ -73,6 +73,9 @@ public record DecisionForm(String action, String note, String amount, String acc
         if (note.length() > LONGEST_NOTE) {
             return "The note may have " + LONGEST_NOTE + " characters.";
         }
+        if (option.counterparty() == Counterparty.NAMED && !account.isEmpty() && !account.contains("/")) {
+            return "Enter the account as merchant/account, such as acme/shop.";
+        }
         try {
             return switch (option.input()) {
                 case NONE, DEBT, REPEATED_REFUND -> null;

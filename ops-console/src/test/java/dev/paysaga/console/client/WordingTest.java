@@ -26,6 +26,7 @@ class WordingTest {
     @CsvSource(delimiter = '|', textBlock = """
             {"errors": [{"field": "paysTo", "message": "must name a bank source"}]}             | “Pays to” must name a bank source.
             {"errors": [{"field": "payoutText", "message": "is required with paysTo"}]}         | “Payout text” is required with “Pays to”.
+            {"errors": [{"field": "zone", "message": "must be a time zone"}]}                   | “Time zone” must be a time zone.
             {"workOrderId": "7", "detail": "RETRY is no way to resolve work order 7."}          | A retry is no way to resolve this work order.
             {"type": "urn:paysaga:problem:forbidden", "detail": "This needs the scope ops:x."}  | Your role does not allow this.
             {"detail": "Choose WRITE_OFF.", "refusalDetail": "Send no money yet."}              | Send no money yet.

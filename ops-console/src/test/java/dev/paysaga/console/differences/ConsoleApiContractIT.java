@@ -106,7 +106,8 @@ class ConsoleApiContractIT {
             for (String path : paths.propertyNames()) {
                 for (String method : paths.path(path).propertyNames()) {
                     var request = HttpRequest.newBuilder(URI.create(base
-                                    + path.replaceAll("\\{\\w+}", UUID.randomUUID().toString())))
+                                    + path.replaceAll(
+                                            "\\{\\w+}", UUID.randomUUID().toString())))
                             .header("Authorization", "Bearer " + TestTokens.token("acme", "ops", "ops:admin"))
                             .header("Idempotency-Key", UUID.randomUUID().toString())
                             .header("Content-Type", "application/json")

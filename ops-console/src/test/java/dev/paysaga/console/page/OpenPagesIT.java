@@ -293,7 +293,7 @@ class OpenPagesIT extends LedgerServer {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/system", "/feed", "/orders/" + StubServices.AUTHORIZED})
+    @ValueSource(strings = {"/", "/system", "/feed", "/webhooks", "/orders/" + StubServices.AUTHORIZED})
     void a_page_that_cannot_update_says_so_until_it_can(String page) {
         open(page);
 

@@ -153,6 +153,18 @@ class MoneyActionsIT extends LedgerServer {
         assertThat(LEDGER.posts).singleElement().asString().contains(action, account, "\"amount\":" + amount + "}");
     }
 
+    @Test
+    void an_account_without_its_merchant_is_refused_before_the_review() throws Exception {
+        String page = browser.get("/work-orders/account/" + LEDGER.open("DIFFERENCE_SUSPENDED", 650))
+                .body();
+
+        HttpResponse<String> refused =
+                browser.submit(page, "value=\"PAY_OUT\"", Map.of("amount", "6,50", "account", "bob"));
+
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains("Enter the account as merchant/account", "value=\"bob\"");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, false", "false, true"})
     void the_capture_of_a_canceled_or_refunded_order_cannot_be_paid_out(boolean canceled, boolean refunded)
