@@ -23,8 +23,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(DockerEngine.class)
 final class ArchiveBenchmark {
 
-    /** Two points of the archive. */
-    private static final Duration LENGTH = Duration.ofSeconds(80);
+    /** The time between two points of the archive. */
+    private static final Duration LENGTH = Duration.ofSeconds(40);
 
     private static final int CLIENTS = 32;
     private static final int ORDERS_PER_CLIENT = 50;
@@ -42,7 +42,9 @@ final class ArchiveBenchmark {
         server.install();
         try (Server.Client api = server.client(server.createKey("burst"))) {
             new ServerLoad(api, server.sandbox("burst"), 1).close();
-            bursts(api);
+            for (int warmUp = 0; warmUp < 3; warmUp++) {
+                bursts(api);
+            }
             // Each pair reverses the order of the one before, because the tables grow and the machine's speed drifts.
             for (int turn = 1; turn <= 2 * Integer.getInteger("paysaga.pairs", 4); turn++) {
                 if (turn / 2 % 2 == 0) {
