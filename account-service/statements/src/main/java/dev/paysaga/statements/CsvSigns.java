@@ -26,7 +26,7 @@ final class CsvSigns {
     private final Map<Column, Integer> seen = new EnumMap<>(Column.class);
     private final Set<Column> withCreditWord = EnumSet.noneOf(Column.class);
     private final Map<Column, Value> firstUnmarked = new EnumMap<>(Column.class);
-    private @Nullable Value negativeFee;
+    private @Nullable Value firstFee;
 
     CsvSigns(CsvMapping mapping) {
         this.mapping = mapping;
@@ -116,8 +116,8 @@ final class CsvSigns {
             if (ofSale) {
                 observe(Column.FEE, cell, written);
             }
-            if (written < 0 && negativeFee == null) {
-                negativeFee = cell;
+            if (firstFee == null) {
+                firstFee = cell;
             }
         }
     }
@@ -125,8 +125,8 @@ final class CsvSigns {
     /** Call it after the last row. */
     boolean costsAreNegative() {
         Integer sign = mapping.signs.getOrDefault(Column.FEE, seen.get(Column.FEE));
-        if (sign == null && negativeFee != null) {
-            throw negativeFee.malformed("can be a cost or a returned fee" + remedy(Column.FEE));
+        if (sign == null && firstFee != null) {
+            throw firstFee.malformed("can be a cost or a returned fee" + remedy(Column.FEE));
         }
         return sign != null && sign < 0;
     }

@@ -153,6 +153,9 @@ class MappedCsvReaderTest {
             'gross': 'a', 'fee': 'b', 'amount': 'c' | 'signs': {'fee': 'positive'}   | 100,-3,97             | is not gross less fee
             'gross': 'a', 'fee': 'b'                |                                | 100,-3, 100,3,        | set signs.fee
             'gross': 'a', 'fee': 'b'                |                                | -50,-1,               | set signs.fee
+            'gross': 'a', 'fee': 'b'                |                                | -50,1,                | set signs.fee
+            'gross': 'a', 'fee': 'b', 'kind': 'c'   |                                | 50,15,Won             | set signs.fee
+            'gross': 'a', 'fee': 'b'                |                                | -50,0,                | -50/0
             'gross': 'a', 'fee': 'b', 'kind': 'c'   |                                | 50,-15,Won            | set signs.fee
             'gross': 'a', 'fee': 'b', 'kind': 'c'   | 'kinds': {'Sale': 'CHARGE'}    | 100,3,Sale 50,-15,Won | 97/3 65/-15
             'gross': 'a', 'fee': 'b'                | 'signs': {'fee': 'negative'}   | -50,1,                | -49/-1
