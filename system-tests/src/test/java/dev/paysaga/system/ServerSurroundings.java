@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * What docker-compose.small-disk.yml expects around a server: a file system of 8 GiB for its data, and the sandbox and an S3
+ * What docker-compose.small-disk.yml expects around a server: a file system of 12 GiB for its data, and the sandbox and an S3
  * server in containers of their own. Mounting needs root.
  */
 final class ServerSurroundings {
@@ -32,7 +32,7 @@ final class ServerSurroundings {
     /** The sandbox is built from the server's checkout. */
     void create() {
         server.succeed("""
-                truncate --size 8G "$SMALL_DISK.img" && mkfs.ext4 -q -m 0 "$SMALL_DISK.img"
+                truncate --size 12G "$SMALL_DISK.img" && mkfs.ext4 -q -m 0 "$SMALL_DISK.img"
                 mkdir -p "$SMALL_DISK" && mount -o loop "$SMALL_DISK.img" "$SMALL_DISK"
                 docker network create %1$s
                 docker build --quiet --build-arg SERVICE=sandbox --tag %1$s .

@@ -79,9 +79,15 @@ final class ServerUpgradeIT {
                         .lines())
                 .allMatch(container -> container.endsWith(" 0 false"));
         assertThat(SERVER.succeed("./paysaga reconcile")).contains("no difference");
+        // This warning replaces the line about the last good backup.
         assertThat(SERVER.succeed("./paysaga doctor"))
-                .contains("The last good backup is")
-                .doesNotContain("paysaga_archive");
+                .contains("Backups are on this machine")
+                .doesNotContain("No backup has succeeded", "paysaga_archive");
+        assertThat(SERVER.sql("order", "select 1 from pg_replication_slots where slot_name = 'paysaga_archive'"))
+                .hasSize(1);
+        // Only a point of the archive replaces the interval of the dumps.
+        assertThat(SERVER.sql("console", "select expected_every from backup_status"))
+                .containsExactly("00:05:00");
 
         // The upgrade began with the last dumps of that release, whose span is one instant.
         List<String> dumps = SERVER.succeed("./paysaga restore --list")
@@ -90,7 +96,7 @@ final class ServerUpgradeIT {
                 .toList();
         SERVER.succeed("./paysaga down --volumes --domain " + Server.DOMAIN);
         AROUND.emptyDisk();
-        SERVER.succeed("./paysaga restore " + dumps.getLast().substring(0, 8));
+        SERVER.succeed("./paysaga restore " + dumps.getLast().substring(0, 8) + " && ./paysaga confirm --all");
 
         assertThat(SERVER.sql("order", "select order_id from orders")).hasSizeGreaterThanOrEqualTo(10);
         assertThat(SERVER.succeed("./paysaga reconcile")).contains("no difference");
