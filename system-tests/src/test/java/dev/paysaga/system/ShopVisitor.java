@@ -27,7 +27,8 @@ final class ShopVisitor {
 
     /** Two units of tea, for 6.00 EUR. */
     String newBasket() {
-        String cookie = post("/basket", "sku=tea&change=2")
+        // The shop of release 0.8.0 reads the quantity instead of the change.
+        String cookie = post("/basket", "sku=tea&change=2&quantity=2")
                 .headers()
                 .firstValue("Set-Cookie")
                 .orElseThrow();
