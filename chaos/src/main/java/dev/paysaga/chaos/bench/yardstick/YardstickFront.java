@@ -31,6 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 @EnableAutoConfiguration(
         excludeName = {
             "dev.paysaga.saga.SagaAutoConfiguration",
+            "dev.paysaga.saga.SagaSwitchAutoConfiguration",
+            "dev.paysaga.saga.ServiceNameAutoConfiguration",
             "dev.paysaga.saga.datasource.LaneDataSourceAutoConfiguration",
             "dev.paysaga.saga.idempotency.IdempotencyAutoConfiguration",
             "dev.paysaga.saga.inbox.HandlerMethodsAutoConfiguration",
