@@ -296,14 +296,14 @@ final class ConsumerIT {
         }
     }
 
-    /** While it refuses, no consumer can be made. */
+    /** While it refuses, no lane's consumer can be made. The comparison with Kafka, which comes first, reads without a group. */
     public static final class RefusingInterceptor implements ConsumerInterceptor<byte[], byte[]> {
 
         static final AtomicBoolean REFUSES = new AtomicBoolean();
 
         @Override
         public void configure(Map<String, ?> settings) {
-            if (REFUSES.get()) {
+            if (REFUSES.get() && settings.containsKey("group.id")) {
                 throw new IllegalStateException("refused by the test");
             }
         }
