@@ -30,6 +30,9 @@ final class ReleasedDatabaseIT {
     private static final Pattern TABLE = Pattern.compile("(?ms)^-- (\\w+) \\((.*?)\\)\n(.*?)^\\\\\\.$");
     private static final TestShop SHOP = new TestShop();
 
+    /** On the shared one, the shop would find sales of earlier tests that its database lacks, and stay closed. */
+    private static final KafkaBroker BROKER = KafkaBroker.start();
+
     private static List<UUID> handledSales;
 
     private record Table(String columns, String rows) {}
@@ -44,12 +47,15 @@ final class ReleasedDatabaseIT {
         for (String rows : List.of("idempotency", "inbox", "parking")) {
             SHOP.properties.put("saga." + rows + ".retention", "36500d");
         }
+        BROKER.createTopics(List.of("sales", "deliveries"), 1);
+        SHOP.properties.put("spring.kafka.bootstrap-servers", BROKER.bootstrapServers());
         SHOP.start();
     }
 
     @AfterAll
     static void stop() {
         SHOP.close();
+        BROKER.close();
     }
 
     @Test
@@ -100,8 +106,7 @@ final class ReleasedDatabaseIT {
                         "content-type",
                         "application/json")
                 .forEach((name, value) -> sale.headers().add(name, value.getBytes(UTF_8)));
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", KafkaBroker.shared().bootstrapServers());
+        Map<String, Object> settings = Map.of("bootstrap.servers", BROKER.bootstrapServers());
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.send(sale).get();
         }
