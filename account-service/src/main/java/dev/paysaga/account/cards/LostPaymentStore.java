@@ -4,7 +4,6 @@ import dev.paysaga.account.payment.domain.Payment;
 import dev.paysaga.account.payment.domain.policy.LostNumber;
 import dev.paysaga.account.provider.PaymentProvider.OrderPage;
 import dev.paysaga.account.provider.domain.ProviderCall;
-import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.StorableText;
 import java.sql.Timestamp;
@@ -119,25 +118,17 @@ final class LostPaymentStore {
                 .update();
     }
 
-    /**
-     * Has the changes listed from the backup on, also for an account that was registered again. Providers list them for 30 days, so
-     * an older backup needs an inquiry about each captured payment.
-     */
+    /** Has the changes listed from the backup on, also for an account that was registered again. */
     void searched(UUID account, Restore restore) {
         jdbc.sql("analyze lost_payments")
                 .update(); // each hint looks here, with a plan that was made for an empty table
         jdbc.sql("""
-                with account as (
-                    update provider_accounts set searched_restore = :restored, changes_at = least(changes_at, :backup)
-                    where provider_account_id = :account and (select require_recovered(true)) returning changes_at)
-                update card_payments set due_at = now(), routine = true
-                where provider_account_id = :account and due_at is null and shown = :captured
-                  and (select changes_at < now() - interval '29 days' from account)
+                update provider_accounts set searched_restore = :restored, changes_at = least(changes_at, :backup)
+                where provider_account_id = :account and (select require_recovered(true))
                 """)
                 .param("restored", Timestamp.from(restore.restoredAt()))
                 .param("backup", Timestamp.from(restore.backupAt()))
                 .param("account", account)
-                .param("captured", Snapshot.Status.CAPTURED.progress())
                 .update();
     }
 

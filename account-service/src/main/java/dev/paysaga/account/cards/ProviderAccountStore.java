@@ -2,6 +2,7 @@ package dev.paysaga.account.cards;
 
 import dev.paysaga.account.cards.domain.KeyState;
 import dev.paysaga.account.provider.PaymentProvider;
+import dev.paysaga.account.provider.domain.Snapshot;
 import dev.paysaga.saga.StorableText;
 import dev.paysaga.saga.jdbc.Pending;
 import dev.paysaga.saga.jdbc.RoundTrip;
@@ -254,15 +255,25 @@ public final class ProviderAccountStore {
                 """).param(id).update();
     }
 
-    /** Moves the cursor to the start of a complete listing, unless a recovery has begun since and may have lost its hints. */
+    /**
+     * Moves the cursor to the start of a complete listing, unless a recovery has begun since and may have lost its hints. Providers list
+     * changes for 30 days, so an older cursor needs an inquiry about each captured payment.
+     */
     void changesListed(Access begun) {
         jdbc.sql("""
-                update provider_accounts set changes_at = :begun, searched_at = case when %s then :begun else searched_at end
-                where provider_account_id = :id and (select require_recovered(true))
-                  and not exists (select from database_restores where restored_at > :begun)
+                with listed as (
+                    update provider_accounts set changes_at = :begun, searched_at = case when %s then :begun else searched_at end
+                    where provider_account_id = :id and (select require_recovered(true))
+                      and not exists (select from database_restores where restored_at > :begun)
+                    returning true)
+                update card_payments set due_at = now(), routine = true
+                where provider_account_id = :id and due_at is null and shown = :captured
+                  and (select :since::timestamptz < now() - interval '29 days' from listed)
                 """.formatted(LostPaymentStore.START_SEARCHED))
                 .param("begun", Timestamp.from(begun.now()))
                 .param("id", begun.id())
+                .param("since", Timestamp.from(begun.changesAt()))
+                .param("captured", Snapshot.Status.CAPTURED.progress())
                 .update();
     }
 

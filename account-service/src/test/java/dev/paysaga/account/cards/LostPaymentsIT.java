@@ -274,6 +274,22 @@ class LostPaymentsIT extends CardTestBase {
     }
 
     @Test
+    void so_has_an_outage_that_outlasts_the_list_of_changes() {
+        Lost known = paidBeforeBackup();
+        workers.stop();
+        stripe.refund(known.page(), 400);
+        stripe.advance(Duration.ofDays(31));
+        jdbc.sql("update provider_accounts set changes_at = now() - interval '31 days' where merchant_id = ?")
+                .param(merchant)
+                .update();
+
+        makeChangesDue();
+        workers.start();
+
+        awaitBalance(600);
+    }
+
+    @Test
     void lost_refunds_of_release_0_4_0_are_named_and_paid_once() {
         Lost known = paidBeforeBackup();
         refundAtProvider(known, "R1", 300);
