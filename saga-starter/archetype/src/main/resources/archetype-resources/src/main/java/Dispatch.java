@@ -53,7 +53,9 @@ record Dispatch(JdbcClient jdbc, EventPublisher events, Deadlines deadlines, Del
 
     @EventHandler(topic = TOPIC)
     void ship(ShipmentDue due) throws Exception {
-        Shipment order = jdbc.sql("select * from shipments where order_id = ? for update").param(due.orderId()).query(Shipment.class).single();
+        // Makes a refund wait for the booking. With "for update", this handler would run alone, and hold up all other orders.
+        Shipment order = jdbc.sql("update shipments set failures = failures where order_id = ? returning *")
+                .param(due.orderId()).query(Shipment.class).single();
         Assert.state(!order.heldBack(), "Held back by a refund, dispute or review. "
                 + "Check that the carrier has no parcel for the order, settle it by hand, and skip this event");
         if (order.atRisk() || !hasCaughtUp()) {

@@ -33,6 +33,7 @@ final class HandlerInvoker {
     private final JdbcOperations jdbc;
     private final SlowHandlers slow;
     private final HandlerGuard guard;
+    private final HandlerIsolation isolation;
     private final TransactionTemplate transaction;
 
     /** Rolls back the event, also where its cause would otherwise count as a refusal without changes. */
@@ -53,12 +54,14 @@ final class HandlerInvoker {
             JdbcOperations jdbc,
             PlatformTransactionManager transactions,
             SlowHandlers slow,
-            HandlerGuard guard) {
+            HandlerGuard guard,
+            HandlerIsolation isolation) {
         this.beans = beans;
         this.publisher = publisher;
         this.jdbc = jdbc;
         this.slow = slow;
         this.guard = guard;
+        this.isolation = isolation;
         this.transaction = new TransactionTemplate(transactions);
         transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
     }
@@ -75,11 +78,12 @@ final class HandlerInvoker {
                 ContextHeaders.inherit(event.headers());
                 Connection connection =
                         jdbc.execute((ConnectionCallback<Connection>) DataSourceUtils::getTargetConnection);
+                Runnable call = () -> isolation.run(method, connection, () -> method.invoke(beans, event));
                 publisher.causedBy(
                         event.id(),
                         event.headers().get(CloudEventHeaders.ID),
                         event.traceparent(),
-                        () -> slow.invoke(method, event, connection, () -> method.invoke(beans, event)));
+                        () -> slow.invoke(method, event, connection, call));
                 Assert.state(!status.isRollbackOnly(), "it returned, but its transaction is marked rollback-only");
                 status.flush();
                 requireNoSwallowedError();

@@ -1,7 +1,15 @@
 package dev.paysaga.saga.inbox;
 
 import dev.paysaga.saga.jdbc.RoundTrip;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.util.function.SingletonSupplier;
@@ -12,12 +20,27 @@ import org.springframework.util.function.SingletonSupplier;
  *
  * <p>That alone could refuse an event forever, as when requests keep changing its row. So after two races, every other attempt runs at
  * {@code READ COMMITTED} while no replica runs any other handler. It waits only briefly for those, because new ones wait behind it.
+ *
+ * <p>A method that takes a lock expects to see what the lock's last holder has committed, which a snapshot hides. So it always runs alone.
  */
 final class HandlerIsolation {
 
     private static final long WAIT_MILLIS = 25;
 
+    private static final long LONGEST_WAIT_MILLIS = 30_000;
+
+    /** Only a level that {@link Start} has set is refused. An error of the server ends the transaction even if the method catches it. */
+    private static final String REFUSE_SNAPSHOT = """
+            do $$ begin
+                if current_setting('transaction_isolation') = 'repeatable read' and exists (
+                        select from pg_locks
+                        where pid = pg_backend_pid() and relation = 'saga_handler_lock'::regclass and mode = 'RowShareLock') then
+                    raise exception 'a handler that takes a lock is repeated alone' using errcode = 'serialization_failure';
+                end if;
+            end $$""";
+
     private final Supplier<Isolation> byDefault;
+    private final Set<HandlerMethod> locking = ConcurrentHashMap.newKeySet();
 
     HandlerIsolation(JdbcOperations jdbc) {
         byDefault = SingletonSupplier.of(
@@ -46,15 +69,43 @@ final class HandlerIsolation {
     }
 
     /**
-     * @param declared by the method's {@code @Transactional}
+     * @param method null if none takes the event
      * @param races how often the event has lost against a concurrent transaction
      */
-    Start start(Isolation declared, int races) {
+    Start start(@Nullable HandlerMethod method, int races) {
+        if (method != null && locking.contains(method)) {
+            return new Start(Isolation.READ_COMMITTED, LONGEST_WAIT_MILLIS);
+        }
+        Isolation declared = method == null ? Isolation.DEFAULT : method.isolation();
         boolean alone = races > 0 && races % 2 == 0;
         Isolation level = declared == Isolation.DEFAULT ? byDefault.get() : declared;
         if (level == Isolation.DEFAULT) {
             level = alone ? Isolation.READ_COMMITTED : Isolation.REPEATABLE_READ;
         }
-        return new Start(level, alone ? WAIT_MILLIS * Math.min((long) races * races, 1_200) : 0);
+        return new Start(level, alone ? Math.min(WAIT_MILLIS * races * races, LONGEST_WAIT_MILLIS) : 0);
+    }
+
+    /** Fails at the method's first lock if it has a snapshot that it has not asked for. */
+    void run(HandlerMethod method, Connection transaction, Runnable call) {
+        LockWatch.during(call, connection -> {
+            if (method.isolation() == Isolation.DEFAULT
+                    && byDefault.get() == Isolation.DEFAULT
+                    && connection.unwrap(PGConnection.class).equals(transaction.unwrap(PGConnection.class))) {
+                refuseSnapshot(method, connection);
+            }
+        });
+    }
+
+    private void refuseSnapshot(HandlerMethod method, Connection connection) throws SQLException {
+        if (locking.add(method)) {
+            LoggerFactory.getLogger(HandlerIsolation.class)
+                    .info(
+                            "{} takes a lock, so it runs while no other handler does. To run it concurrently, declare"
+                                    + " @Transactional(isolation = READ_COMMITTED)",
+                            method);
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(REFUSE_SNAPSHOT);
+        }
     }
 }

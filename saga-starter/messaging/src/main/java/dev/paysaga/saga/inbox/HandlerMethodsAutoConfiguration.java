@@ -18,6 +18,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -68,6 +69,12 @@ public final class HandlerMethodsAutoConfiguration {
 
     @Bean
     @Conditional(InUse.class)
+    static BeanPostProcessor sagaLockWatch() {
+        return new LockWatch();
+    }
+
+    @Bean
+    @Conditional(InUse.class)
     HandlerMethods sagaHandlerMethods(
             ConfigurableListableBeanFactory beans,
             Environment environment,
@@ -79,11 +86,12 @@ public final class HandlerMethodsAutoConfiguration {
             StalledEvents stalled,
             SlowHandlers slow,
             HandlerGuard guard) {
+        var isolation = new HandlerIsolation(database.jdbc());
         return new HandlerMethods(
                 HandlerMethod.findAll(beans, environment),
                 catalog,
-                new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow, guard),
-                new HandlerRetries(properties, stalled, slow, new HandlerIsolation(database.jdbc())));
+                new HandlerInvoker(beans, publisher, database.jdbc(), transactions, slow, guard, isolation),
+                new HandlerRetries(properties, stalled, slow, isolation));
     }
 
     @Bean

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.transaction.annotation.Isolation;
 
 /** Attempts an event of an {@link EventHandler}, and decides what follows a failure. Thread-safe. */
 final class HandlerRetries {
@@ -68,12 +67,12 @@ final class HandlerRetries {
      *
      * @throws EventStalled after a temporary failure
      */
-    void run(InboxRecord event, Isolation declared, Attempt work) {
+    void run(InboxRecord event, @Nullable HandlerMethod method, Attempt work) {
         while (true) {
             var outcome = new AtomicReference<@Nullable Outcome>();
             attempt(
                     event,
-                    declared,
+                    method,
                     work,
                     ended -> outcome.set(ended instanceof Attempts.Hanging hangs ? hangs.then() : ended));
             stalled.release(event.id());
@@ -90,10 +89,10 @@ final class HandlerRetries {
     }
 
     /** As {@link Attempts#attempt}. */
-    void attempt(InboxRecord event, Isolation declared, Attempt work, Consumer<Outcome> ended) {
+    void attempt(InboxRecord event, @Nullable HandlerMethod method, Attempt work, Consumer<Outcome> ended) {
         Stall stall = stalled.find(event.id());
         String parkBecause = stall == null ? null : stall.parkBecause();
-        HandlerIsolation.Start start = start(declared, stall == null ? 0 : stall.races());
+        HandlerIsolation.Start start = start(method, stall == null ? 0 : stall.races());
         var abandoned = new AtomicBoolean();
         RuntimeException failure = null;
         try {
@@ -125,8 +124,8 @@ final class HandlerRetries {
         }
     }
 
-    HandlerIsolation.Start start(Isolation declared, int races) {
-        return isolation.start(declared, races);
+    HandlerIsolation.Start start(@Nullable HandlerMethod method, int races) {
+        return isolation.start(method, races);
     }
 
     private Outcome afterFailure(InboxRecord event, RuntimeException thrown, HandlerIsolation.Start start) {

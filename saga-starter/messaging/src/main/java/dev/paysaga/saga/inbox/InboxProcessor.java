@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcOperations;
-import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
@@ -167,7 +166,7 @@ public final class InboxProcessor implements Reprocessor {
         InboxRecord event = reader.read(record);
         if (isWanted(event)) {
             HandlerMethods methods = Objects.requireNonNull(reader.methodsFor(event.topic()));
-            methods.retries().attempt(event, isolation(event, methods), work(event, methods, position), ended);
+            methods.retries().attempt(event, methods.methodFor(event), work(event, methods, position), ended);
         } else {
             metrics.ignored(1);
             ended.accept(new Attempts.Finished());
@@ -200,12 +199,8 @@ public final class InboxProcessor implements Reprocessor {
         if (methods == null) {
             processOrPark(records, new HashMap<>(), position);
         } else {
-            methods.retries().run(first, isolation(first, methods), work(first, methods, position));
+            methods.retries().run(first, methods.methodFor(first), work(first, methods, position));
         }
-    }
-
-    private static Isolation isolation(InboxRecord event, HandlerMethods methods) {
-        return methods.methodFor(event) instanceof HandlerMethod method ? method.isolation() : Isolation.DEFAULT;
     }
 
     private Attempt work(InboxRecord event, HandlerMethods methods, PollPosition position) {
@@ -286,7 +281,7 @@ public final class InboxProcessor implements Reprocessor {
         if (methods == null || event == null || methods.methodFor(event) == null) {
             return false;
         }
-        methods.retries().run(event, isolation(event, methods), attempt);
+        methods.retries().run(event, methods.methodFor(event), attempt);
         return true;
     }
 
@@ -299,7 +294,7 @@ public final class InboxProcessor implements Reprocessor {
     public @Nullable Consumer<RoundTrip> isolation(ParkedEvent parked, int races) {
         HandlerMethods methods = reader.methodsFor(parked.topic());
         return methods != null && methods.methodFor(reader.read(parked)) instanceof HandlerMethod method
-                ? methods.retries().start(method.isolation(), races)::addTo
+                ? methods.retries().start(method, races)::addTo
                 : null;
     }
 

@@ -7,6 +7,10 @@ import dev.paysaga.saga.inbox.EventHandler;
 import dev.paysaga.saga.parking.ParkedEvent;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.testkit.KafkaBroker;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +23,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Two replicas handle events whose methods share rows without any lock. One failed attempt would park an event. */
+/** Two replicas handle events whose methods share rows. One failed attempt would park an event. */
 final class SharedRowsIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -37,6 +43,10 @@ final class SharedRowsIT {
     record Interrupted(String meter) {}
 
     record Box(int capacity) {}
+
+    record Parcel(String lock) {}
+
+    record Letter(String lock) {}
 
     static class Franking {
         private final JdbcOperations jdbc;
@@ -71,11 +81,28 @@ final class SharedRowsIT {
             afterReading.run();
             jdbc.update("insert into box values (?)", full < box.capacity());
         }
+
+        @EventHandler(topic = "${mail.topic}")
+        public void store(Parcel parcel) {
+            jdbc.execute(parcel.lock());
+            takeIfFree();
+        }
+
+        @EventHandler(topic = "${mail.topic}")
+        public void store(Letter letter) {
+            jdbc.execute(letter.lock(), PreparedStatement::execute);
+            takeIfFree();
+        }
+
+        private void takeIfFree() {
+            jdbc.update("insert into stored select 'handler' where not exists (select from stored)");
+        }
     }
 
     @BeforeAll
     static void start() {
         MAIL.jdbc.execute("create table meter (name text primary key, used int); create table box (fits boolean)");
+        MAIL.jdbc.execute("create table locker as select 1 as id; create table stored (owner text)");
         MAIL.properties.put("saga.partitions", 2);
         MAIL.properties.put("saga.handlers.attempts", 1);
         MAIL.start(Franking.class);
@@ -138,6 +165,31 @@ final class SharedRowsIT {
                 .hasSize(20)
                 .filteredOn(fits -> fits)
                 .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, select from locker for update", "true, select pg_advisory_xact_lock(1)"})
+    void after_a_lock_a_method_sees_what_its_last_holder_has_committed(boolean prepared, String lock)
+            throws SQLException {
+        MAIL.jdbc.update("delete from stored");
+        try (Connection request = MAIL.jdbc.getDataSource().getConnection();
+                Statement sql = request.createStatement()) {
+            request.setAutoCommit(false);
+            sql.execute(lock);
+            sql.execute("insert into stored values ('request')");
+
+            MAIL.publish("locker", prepared ? new Letter(lock) : new Parcel(lock));
+            await().atMost(PATIENCE)
+                    .until(() -> MAIL.jdbc.queryForObject(
+                            "select exists (select from pg_stat_activity where wait_event_type = 'Lock' and query = ?)",
+                            Boolean.class,
+                            lock));
+            request.commit();
+        }
+
+        awaitHandled();
+        assertThat(MAIL.jdbc.queryForList("select owner from stored", String.class))
+                .containsExactly("request");
     }
 
     @Test
