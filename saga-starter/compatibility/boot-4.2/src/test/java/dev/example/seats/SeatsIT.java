@@ -1,6 +1,7 @@
 package dev.example.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.paysaga.saga.web.Caller;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -29,7 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -93,6 +97,25 @@ final class SeatsIT {
             assertThat(retry.body()).contains("already-executed");
             assertThat(service.getBean(JdbcOperations.class).queryForList("select number from seat", Integer.class))
                     .containsExactly(12);
+        }
+    }
+
+    @Test
+    void with_another_transaction_manager_the_mode_must_be_chosen() {
+        var application = new SpringApplication(SeatsApplication.class, OwnManager.class);
+        application.setDefaultProperties(TestServers.properties("seats"));
+
+        assertThatThrownBy(() -> application
+                        .run("--saga.relay.enabled=false", "--saga.consumer.enabled=false")
+                        .close())
+                .rootCause()
+                .hasMessageContaining("set saga.idempotency.transactions");
+    }
+
+    static final class OwnManager {
+        @Bean
+        JdbcTransactionManager transactionManager(DataSource source) {
+            return new JdbcTransactionManager(source) {};
         }
     }
 

@@ -12,7 +12,6 @@ import dev.paysaga.saga.web.ProblemWriter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.slf4j.LoggerFactory;
@@ -34,6 +33,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -115,12 +115,19 @@ public class IdempotencyAutoConfiguration {
             KeyStore keys,
             KeyConnections connections,
             SagaDatabase database,
+            RequestProperties properties,
             PlatformTransactionManager transactions) {
         if (beans.getBean("sagaTransactionWatch") instanceof WatchedDataSources sources) {
             sources.requireOne(beans, transactions, database.jdbc());
             return new ApplicationTransactions(keys, keys.access(), connections);
         }
-        if (!(transactions instanceof JoinedTransactions.Reporting)) {
+        boolean reports = transactions instanceof JoinedTransactions.Reporting;
+        Assert.state(
+                properties.transactions() != null || (reports && transactions instanceof DataSourceTransactionManager),
+                "With JPA or a transaction manager of your own, set saga.idempotency.transactions. With application, an"
+                        + " Idempotency-Key leaves your transactions alone. With request, they join one transaction, in"
+                        + " which JPA saves every change to a loaded entity, even without save()");
+        if (!reports) {
             LoggerFactory.getLogger(getClass())
                     .warn(
                             "In a request with an Idempotency-Key, {} ignores the isolation levels of your transactions."
@@ -139,15 +146,7 @@ public class IdempotencyAutoConfiguration {
     @ConditionalOnClass({EntityManagerHolder.class, EntityManager.class})
     static final class Jpa {
         @Bean
-        EntityForms sagaEntityForms(RequestProperties properties, ListableBeanFactory beans, Environment environment) {
-            if (properties.transactions() == null
-                    && !IntegrationProperties.isStandalone(environment)
-                    && beans.getBeanNamesForType(EntityManagerFactory.class).length > 0) {
-                LoggerFactory.getLogger(IdempotencyAutoConfiguration.class)
-                        .warn("In a request with an Idempotency-Key, JPA saves every change to a loaded entity, even"
-                                + " without save(). Set saga.idempotency.transactions=application to leave your"
-                                + " transactions alone, or request if you rely on this");
-            }
+        EntityForms sagaEntityForms() {
             return new EntityForms();
         }
     }
