@@ -10,7 +10,7 @@ select spending, id, id,
                       coalesce(max(updated_at)::timestamptz(0)::text, 'never'))
         from accounts where merchant_id = id and kind = 'WALLET')
 from merchants, (values ('withdrawals'), ('wallet-payments')) as kinds (spending)
-where id is not null
+where id <> '~' -- not the ledger's own accounts, nor the null that ends the recursion
 union all
 select 'provider-account', provider_account_id::text, merchant_id || '/' || external_id,
        concat_ws(', ', provider, case when live then 'live' else 'test' end, 'id ' || provider_account_id)

@@ -166,7 +166,9 @@ final class SuspensionsIT {
                         "acme/shop",
                         ":" + oldAddress.port(),
                         stripe.providerAccountId(),
-                        "wallets: 3, blocked: 0");
+                        "wallets: 3, blocked: 0")
+                .as("the ledger's own accounts are no merchant")
+                .doesNotContain("  ~ ");
         assertThat(paysaga.run("doctor").output()).contains("order: Suspended after a loss of data: api-key (2)");
         eventually(() -> assertThat(page("/status").body())
                 .contains("api-key (2)", "operator (1)")
