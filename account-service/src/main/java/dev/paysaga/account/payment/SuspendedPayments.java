@@ -2,11 +2,12 @@ package dev.paysaga.account.payment;
 
 import dev.paysaga.events.StockReserved;
 import dev.paysaga.saga.ImpossibleTransition;
-import dev.paysaga.saga.parking.ParkedEvent;
+import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.suspension.internal.Suspensions;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
@@ -29,37 +30,42 @@ public final class SuspendedPayments {
     /** A kind of suspension, by the id of the merchant. */
     static final String WALLETS = "wallet-payments";
 
-    private static final int PAGE = 200;
+    /** The merchant's id follows it. */
+    private static final String REASON =
+            "the suspension of this merchant's wallets. The order continues after: ./paysaga confirm " + WALLETS + " ";
 
     private final ObjectProvider<ParkedEvents> parked;
+    private final JdbcClient jdbc;
 
-    SuspendedPayments(ObjectProvider<ParkedEvents> parked) {
+    SuspendedPayments(ObjectProvider<ParkedEvents> parked, JdbcClient jdbc) {
         this.parked = parked;
+        this.jdbc = jdbc;
     }
 
     /** Parks the event. */
     static ImpossibleTransition parking(StockReserved order) {
-        return new ImpossibleTransition(reason(order.getMerchantId()), "A wallet payment");
+        return new ImpossibleTransition(REASON + order.getMerchantId(), "A wallet payment");
     }
 
-    private static String reason(String merchantId) {
-        return "the suspension of this merchant's wallets. The order continues after: ./paysaga confirm " + WALLETS
-                + " " + merchantId;
+    @EventListener(Suspensions.Confirmed.class)
+    void continueOrders() {
+        jdbc.sql("""
+                select id from parked_events
+                where closed_at is null and status = 'PARKED' and strpos(reason, :reason) > 0
+                  and not exists (select from saga_suspensions s where s.kind = :kind and s.id = split_part(reason, :reason, 2))
+                order by parked_at, "offset", id
+                """)
+                .param("reason", REASON)
+                .param("kind", WALLETS)
+                .query((row, number) -> row.getObject(1, UUID.class))
+                .list()
+                .forEach(id -> parked.getObject().redrive(id));
     }
 
-    @EventListener
-    void continueOrders(Suspensions.Confirmed confirmed) {
-        if (!confirmed.kind().equals(WALLETS)) {
-            return;
-        }
-        ParkedEvents events = parked.getObject();
-        for (List<ParkedEvent> page = events.list(ParkedEvent.Status.PARKED, null, PAGE);
-                !page.isEmpty();
-                page = events.list(ParkedEvent.Status.PARKED, page.getLast().id(), PAGE)) {
-            page.stream()
-                    .filter(event -> event.reason().endsWith(reason(confirmed.id())))
-                    .forEach(event -> events.redrive(event.id(), confirmed.actor()));
-        }
+    /** For an order that was parked during its confirmation, or whose replica died after it. */
+    @Bean
+    PeriodicTask confirmedOrdersTask() {
+        return PeriodicTask.polling("confirmed-orders", Duration.ofSeconds(10), this::continueOrders);
     }
 
     /** For order-service, which has no token. It refuses these merchants' new orders, and lets the others wait. */
