@@ -295,6 +295,24 @@ class ServerScriptTest {
     }
 
     @Test
+    void a_restored_server_with_live_keys_stays_closed_without_them() throws Exception {
+        installed();
+        run("upgrade");
+        Files.writeString(Files.createDirectories(state("secrets")).resolve("backup.password"), "secret");
+        for (String file : List.of("server.env", "last-start/server.env")) {
+            Files.writeString(state(file), "PAYSAGA_DOMAIN=a.example\nACCOUNT_CARDS_LIVE=true\n");
+        }
+        environment.putAll(Map.of("EMPTY", "yes", "FAILS", "--check-live"));
+
+        Result local = run("restore");
+
+        assertRefused(local, "needs backups on another machine");
+        assertThat(local.calls).contains("--step catch_up").doesNotContain("--remove-orphans");
+        environment.keySet().removeAll(List.of("EMPTY", "FAILS"));
+        assertThat(run("restore").calls).contains("--remove-orphans").doesNotContain("volume rm");
+    }
+
+    @Test
     void up_notices_a_new_domain() throws Exception {
         installed();
         run("up");
