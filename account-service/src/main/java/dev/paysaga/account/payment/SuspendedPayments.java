@@ -6,6 +6,7 @@ import dev.paysaga.saga.PeriodicTask;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.saga.suspension.internal.Suspensions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
@@ -47,9 +48,19 @@ public final class SuspendedPayments {
         return new ImpossibleTransition(REASON + order.getMerchantId(), "A wallet payment");
     }
 
-    @EventListener(Suspensions.Confirmed.class)
+    @EventListener
+    void on(Suspensions.Confirmed confirmed) {
+        if (confirmed.kind().equals(WALLETS)) {
+            confirmedOrders().forEach(id -> parked.getObject().redrive(id, confirmed.actor()));
+        }
+    }
+
     void continueOrders() {
-        jdbc.sql("""
+        confirmedOrders().forEach(id -> parked.getObject().redrive(id));
+    }
+
+    private List<UUID> confirmedOrders() {
+        return jdbc.sql("""
                 select id from parked_events
                 where closed_at is null and status = 'PARKED' and strpos(reason, :reason) > 0
                   and not exists (select from saga_suspensions s where s.kind = :kind and s.id = split_part(reason, :reason, 2))
@@ -58,8 +69,7 @@ public final class SuspendedPayments {
                 .param("reason", REASON)
                 .param("kind", WALLETS)
                 .query((row, number) -> row.getObject(1, UUID.class))
-                .list()
-                .forEach(id -> parked.getObject().redrive(id));
+                .list();
     }
 
     /** For an order that was parked during its confirmation, or whose replica died after it. */
