@@ -101,9 +101,7 @@ restore() {
     { or_undo_settings start_without_console && cli restore --step catch_up < /dev/null; } ||
         fail "The data is restored, but not all services have started. Repair the cause, and run ./paysaga restore again." \
             "If this release cannot start, check out one that works, and run: ./paysaga upgrade"
-    ! is_live || check_live_backups ||
-        fail "The data is restored, but a server with live keys needs backups on another machine." \
-            "Correct $state/backup.env, and run ./paysaga restore again."
+    require_live_backups_after_restore
     # The restored data begins a new archive, which must have a point before the first order.
     ! has_archive || archive_cli backup >&2 < /dev/null || say "The restored server has no backup yet. See: ./paysaga doctor"
     start || fail "The data is restored, but not all containers have started. Repair the cause, and run: ./paysaga up" \

@@ -69,6 +69,12 @@ is_live() { grep -qixE 'true|on|yes|1' <<< "$(setting ACCOUNT_CARDS_LIVE)"; }
 # Fails unless the repository is on another machine, and can be written.
 check_live_backups() { ! has_archive || archive_cli backup --check-live >&2 < /dev/null; }
 
+require_live_backups_after_restore() {
+    [ ! -e "$state/catching-up" ] || ! is_live || check_live_backups ||
+        fail "The data is restored, but a server with live keys needs backups on another machine." \
+            "Correct $state/backup.env, and run ./paysaga restore again."
+}
+
 # Finds what needs no start to be noticed. It runs in a subshell, because its callees exit.
 check_settings() (
     prepare_state && compose --profile cli config --quiet < /dev/null || exit $?
@@ -164,6 +170,7 @@ up() {
         trap '' PIPE
         trap 'exec > /dev/null 2>&1' HUP
         use_edited_settings
+        require_live_backups_after_restore
         start || fail "Not all containers have started. If one hangs, run: ./paysaga restart NAME" "When you have repaired the cause, run: ./paysaga up"
     fi
     [ -z "$settings_undone" ] || fail "Paysaga is running at $(public_url) with its previous settings. Make your changes again, corrected, and run: ./paysaga up"

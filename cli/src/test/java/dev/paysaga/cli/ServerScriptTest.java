@@ -308,7 +308,9 @@ class ServerScriptTest {
 
         assertRefused(local, "needs backups on another machine");
         assertThat(local.calls).contains("--step catch_up").doesNotContain("--remove-orphans");
-        environment.keySet().removeAll(List.of("EMPTY", "FAILS"));
+        environment.remove("EMPTY");
+        assertRefused(run("up"), "needs backups on another machine");
+        environment.remove("FAILS");
         assertThat(run("restore").calls).contains("--remove-orphans").doesNotContain("volume rm");
     }
 
