@@ -21,7 +21,7 @@ import org.springframework.web.util.pattern.PathPatternParser;
  * @param publicPaths With saga.standalone, path patterns on which callers without authentication share their keys and stored responses. Elsewhere their requests with a key get 400.
  * @param excludedPaths Path patterns within saga.idempotency.paths for which keys are ignored.
  * @param maxBody With saga.standalone, the largest body of a request with a key. Larger ones get 413.
- * @param transactions With application, a request runs its own transactions, as it does without a key. With request, they join one transaction that also stores the response. By default application with saga-idempotency, and request with saga-starter.
+ * @param transactions With application, a request runs its own transactions, as it does without a key. With request, they join one transaction that also stores the response. By default application with saga-idempotency, and request with saga-starter, which needs this setting with JPA or a transaction manager of your own.
  * @param otherDataSources With transactions=application, the names of the DataSource beans besides the primary one. A key does not protect writes to them.
  */
 @ConfigurationProperties("saga.idempotency")

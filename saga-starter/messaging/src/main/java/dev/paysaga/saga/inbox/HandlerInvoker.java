@@ -78,16 +78,18 @@ final class HandlerInvoker {
                 ContextHeaders.inherit(event.headers());
                 Connection connection =
                         jdbc.execute((ConnectionCallback<Connection>) DataSourceUtils::getTargetConnection);
-                Runnable call = () -> isolation.run(method, connection, () -> method.invoke(beans, event));
+                LockWatch.Listener onLock = isolation.onLock(method, connection);
+                Runnable call = () -> LockWatch.during(() -> method.invoke(beans, event), onLock);
                 publisher.causedBy(
                         event.id(),
                         event.headers().get(CloudEventHeaders.ID),
                         event.traceparent(),
                         () -> slow.invoke(method, event, connection, call));
                 Assert.state(!status.isRollbackOnly(), "it returned, but its transaction is marked rollback-only");
-                status.flush();
+                LockWatch.during(status::flush, onLock);
                 requireNoSwallowedError();
                 if (!TransactionSynchronizationManager.getSynchronizations().isEmpty()) {
+                    LockWatch.beforeCommit(onLock);
                     checkAfterListeners();
                 }
             });

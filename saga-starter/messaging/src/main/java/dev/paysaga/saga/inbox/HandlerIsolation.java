@@ -27,8 +27,6 @@ final class HandlerIsolation {
 
     private static final long WAIT_MILLIS = 25;
 
-    private static final long LONGEST_WAIT_MILLIS = 30_000;
-
     /** Only a level that {@link Start} has set is refused. An error of the server ends the transaction even if the method catches it. */
     private static final String REFUSE_SNAPSHOT = """
             do $$ begin
@@ -74,7 +72,7 @@ final class HandlerIsolation {
      */
     Start start(@Nullable HandlerMethod method, int races) {
         if (method != null && locking.contains(method)) {
-            return new Start(Isolation.READ_COMMITTED, LONGEST_WAIT_MILLIS);
+            return new Start(Isolation.READ_COMMITTED, waitMillis(races + 2));
         }
         Isolation declared = method == null ? Isolation.DEFAULT : method.isolation();
         boolean alone = races > 0 && races % 2 == 0;
@@ -82,18 +80,23 @@ final class HandlerIsolation {
         if (level == Isolation.DEFAULT) {
             level = alone ? Isolation.READ_COMMITTED : Isolation.REPEATABLE_READ;
         }
-        return new Start(level, alone ? Math.min(WAIT_MILLIS * races * races, LONGEST_WAIT_MILLIS) : 0);
+        return new Start(level, alone ? waitMillis(races) : 0);
+    }
+
+    private static long waitMillis(int races) {
+        return WAIT_MILLIS * Math.min((long) races * races, 1_200);
     }
 
     /** Fails at the method's first lock if it has a snapshot that it has not asked for. */
-    void run(HandlerMethod method, Connection transaction, Runnable call) {
-        LockWatch.during(call, connection -> {
+    LockWatch.Listener onLock(HandlerMethod method, Connection transaction) {
+        return connection -> {
             if (method.isolation() == Isolation.DEFAULT
                     && byDefault.get() == Isolation.DEFAULT
+                    && connection.isWrapperFor(PGConnection.class)
                     && connection.unwrap(PGConnection.class).equals(transaction.unwrap(PGConnection.class))) {
                 refuseSnapshot(method, connection);
             }
-        });
+        };
     }
 
     private void refuseSnapshot(HandlerMethod method, Connection connection) throws SQLException {

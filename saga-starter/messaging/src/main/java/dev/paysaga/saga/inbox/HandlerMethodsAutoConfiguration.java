@@ -68,7 +68,7 @@ public final class HandlerMethodsAutoConfiguration {
     }
 
     @Bean
-    @Conditional(InUse.class)
+    @Conditional(HasHandlers.class)
     static BeanPostProcessor sagaLockWatch() {
         return new LockWatch();
     }
@@ -164,9 +164,15 @@ public final class HandlerMethodsAutoConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return IntegrationProperties.isStandalone(context.getEnvironment())
-                    || !HandlerMethod.findAll(
-                                    Objects.requireNonNull(context.getBeanFactory()), context.getEnvironment())
-                            .isEmpty();
+                    || new HasHandlers().matches(context, metadata);
+        }
+    }
+
+    static final class HasHandlers implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !HandlerMethod.findAll(Objects.requireNonNull(context.getBeanFactory()), context.getEnvironment())
+                    .isEmpty();
         }
     }
 }

@@ -2,11 +2,13 @@ package org.springframework.samples.mailroom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.paysaga.saga.inbox.EventHandler;
 import dev.paysaga.saga.parking.ParkedEvent;
 import dev.paysaga.saga.parking.ParkedEvents;
 import dev.paysaga.testkit.KafkaBroker;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -24,10 +26,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Two replicas handle events whose methods share rows. One failed attempt would park an event. */
 final class SharedRowsIT {
@@ -47,6 +52,8 @@ final class SharedRowsIT {
     record Parcel(String lock) {}
 
     record Letter(String lock) {}
+
+    record Card(String lock) {}
 
     static class Franking {
         private final JdbcOperations jdbc;
@@ -92,6 +99,16 @@ final class SharedRowsIT {
         public void store(Letter letter) {
             jdbc.execute(letter.lock(), PreparedStatement::execute);
             takeIfFree();
+        }
+
+        @EventHandler(topic = "${mail.topic}")
+        public void store(Card card) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    store(new Parcel(card.lock()));
+                }
+            });
         }
 
         private void takeIfFree() {
@@ -167,9 +184,24 @@ final class SharedRowsIT {
                 .hasSize(2);
     }
 
+    @Test
+    void the_watched_pool_keeps_its_metrics() {
+        assertThat(MAIL.bean(MeterRegistry.class).find("jdbc.connections.active").gauge())
+                .isNotNull();
+    }
+
+    static Stream<Arguments> locks() {
+        String row = "select from locker for update";
+        String advisory = "select pg_advisory_xact_lock(1)";
+        return Stream.of(
+                arguments(new Parcel(row), row),
+                arguments(new Letter(advisory), advisory),
+                arguments(new Card(row), row));
+    }
+
     @ParameterizedTest
-    @CsvSource({"false, select from locker for update", "true, select pg_advisory_xact_lock(1)"})
-    void after_a_lock_a_method_sees_what_its_last_holder_has_committed(boolean prepared, String lock)
+    @MethodSource("locks")
+    void after_a_lock_a_method_sees_what_its_last_holder_has_committed(Record event, String lock)
             throws SQLException {
         MAIL.jdbc.update("delete from stored");
         try (Connection request = MAIL.jdbc.getDataSource().getConnection();
@@ -178,7 +210,7 @@ final class SharedRowsIT {
             sql.execute(lock);
             sql.execute("insert into stored values ('request')");
 
-            MAIL.publish("locker", prepared ? new Letter(lock) : new Parcel(lock));
+            MAIL.publish("locker", event);
             await().atMost(PATIENCE)
                     .until(() -> MAIL.jdbc.queryForObject(
                             "select exists (select from pg_stat_activity where wait_event_type = 'Lock' and query = ?)",
