@@ -92,8 +92,16 @@ start_archive() {
     return 1
 }
 
+# Docker probes once a minute, and Compose gives up at once on a container that has recovered since.
+await_next_probes() {
+    local names
+    mapfile -t names < <(containers | awk -F '\t' '$2 == "running" && $3 ~ /unhealthy/ { print $1 }')
+    [ ${#names[@]} -eq 0 ] || await_ready "${names[@]}" || culprit=
+}
+
 # Caddy and the backups also run if a service does not.
 start_all() {
+    await_next_probes
     start_only caddy "${SERVERS[@]}" && start_archive && start_services "${SERVICES[@]}" && start_only --remove-orphans && return 0
     compose up --detach --no-build --no-deps caddy backup > /dev/null 2>&1 < /dev/null || true
     open_shop 2> /dev/null
