@@ -186,7 +186,9 @@ final class SharedRowsIT {
 
     @Test
     void the_watched_pool_keeps_its_metrics() {
-        assertThat(MAIL.bean(MeterRegistry.class).find("jdbc.connections.active").gauge())
+        assertThat(MAIL.bean(MeterRegistry.class)
+                        .find("jdbc.connections.active")
+                        .gauge())
                 .isNotNull();
     }
 
@@ -201,8 +203,7 @@ final class SharedRowsIT {
 
     @ParameterizedTest
     @MethodSource("locks")
-    void after_a_lock_a_method_sees_what_its_last_holder_has_committed(Record event, String lock)
-            throws SQLException {
+    void after_a_lock_a_method_sees_what_its_last_holder_has_committed(Record event, String lock) throws SQLException {
         MAIL.jdbc.update("delete from stored");
         try (Connection request = MAIL.jdbc.getDataSource().getConnection();
                 Statement sql = request.createStatement()) {
