@@ -97,7 +97,7 @@ final class SharedRowsIT {
 
         @EventHandler(topic = "${mail.topic}")
         public void store(Letter letter) {
-            jdbc.execute(letter.lock(), PreparedStatement::execute);
+            jdbc.execute(letter.lock(), (PreparedStatement sql) -> sql.execute());
             takeIfFree();
         }
 
