@@ -86,6 +86,7 @@ final class LockWatch implements BeanPostProcessor {
     }
 
     /** @param target the connection, or one of its plain statements */
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     private static Object watched(Class<?> type, Object target, Connection connection) {
         return Proxy.newProxyInstance(
                 LockWatch.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
