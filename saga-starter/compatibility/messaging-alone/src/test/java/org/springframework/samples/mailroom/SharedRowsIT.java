@@ -51,7 +51,7 @@ final class SharedRowsIT {
 
     record Parcel(String lock) {}
 
-    record Letter(String lock) {}
+    record Packet(String lock) {}
 
     record Card(String lock) {}
 
@@ -96,8 +96,8 @@ final class SharedRowsIT {
         }
 
         @EventHandler(topic = "${mail.topic}")
-        public void store(Letter letter) {
-            jdbc.execute(letter.lock(), (PreparedStatement sql) -> sql.execute());
+        public void store(Packet packet) {
+            jdbc.execute(packet.lock(), (PreparedStatement sql) -> sql.execute());
             takeIfFree();
         }
 
@@ -197,7 +197,7 @@ final class SharedRowsIT {
         String advisory = "select pg_advisory_xact_lock(1)";
         return Stream.of(
                 arguments(new Parcel(row), row),
-                arguments(new Letter(advisory), advisory),
+                arguments(new Packet(advisory), advisory),
                 arguments(new Card(row), row));
     }
 
