@@ -93,9 +93,10 @@ final class InboxProcessorIT {
             counts.add(shop.database.executed());
         }
 
+        // A single row is sent without arrays, so its statements have another text.
         assertThat(counts.get(0)).hasSize(5);
-        assertThat(counts.get(1)).isEqualTo(counts.get(0));
-        assertThat(counts.get(2)).isEqualTo(counts.get(0));
+        assertThat(counts.get(1)).hasSize(5);
+        assertThat(counts.get(2)).isEqualTo(counts.get(1));
         assertThat(shop.count("bumps")).isEqualTo(511);
     }
 
