@@ -39,6 +39,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One replica of the tallying service as it runs: Spring Boot, PostgreSQL, Kafka. */
@@ -224,7 +225,13 @@ final class Replica implements AutoCloseable {
     void acceptLoss() {
         Recovery recovery = context.getBean(Recovery.class);
         await("the refusal", () -> recovery.loss().isPresent());
-        jdbc.execute("select saga_accept_loss()");
+        // Not through the service's pool, which may still have connections to the replaced database.
+        Environment settings = context.getEnvironment();
+        new JdbcTemplate(new DriverManagerDataSource(
+                        settings.getRequiredProperty("spring.datasource.url"),
+                        settings.getRequiredProperty("spring.datasource.username"),
+                        settings.getRequiredProperty("spring.datasource.password")))
+                .execute("select saga_accept_loss()");
         await("the open database", () -> recovery.isOpen() && !recovery.isClosed());
     }
 
