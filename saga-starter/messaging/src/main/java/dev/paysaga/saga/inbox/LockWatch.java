@@ -1,5 +1,6 @@
 package dev.paysaga.saga.inbox;
 
+import dev.paysaga.saga.outbox.internal.BeforeCommitListeners;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -13,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Reports the statements that ask for a lock. PostgreSQL's own views cannot tell such a lock from that of a foreign key. */
 final class LockWatch implements BeanPostProcessor {
@@ -46,22 +45,7 @@ final class LockWatch implements BeanPostProcessor {
 
     /** Reports those of the transaction's BEFORE_COMMIT listeners. */
     static void beforeCommit(Listener listener) {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public int getOrder() {
-                return HIGHEST_PRECEDENCE;
-            }
-
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                LISTENER.set(listener);
-            }
-
-            @Override
-            public void beforeCompletion() {
-                LISTENER.remove();
-            }
-        });
+        BeforeCommitListeners.runWith(LISTENER, listener);
     }
 
     static boolean locks(String sql) {

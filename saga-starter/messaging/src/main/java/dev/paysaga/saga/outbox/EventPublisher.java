@@ -3,6 +3,7 @@ package dev.paysaga.saga.outbox;
 import dev.paysaga.saga.EventIds;
 import dev.paysaga.saga.outbox.OutboxRows.Encoded;
 import dev.paysaga.saga.outbox.OutboxRows.Row;
+import dev.paysaga.saga.outbox.internal.BeforeCommitListeners;
 import dev.paysaga.saga.outbox.internal.ContextHeaders;
 import dev.paysaga.wire.CloudEventHeaders;
 import dev.paysaga.wire.EventCatalog;
@@ -24,7 +25,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
@@ -196,28 +196,9 @@ public final class EventPublisher {
         }
         if (TransactionSynchronizationManager.isSynchronizationActive()
                 && !TransactionSynchronizationManager.getSynchronizations().isEmpty()) {
-            resumeBeforeCommit(origin);
+            // BEFORE_COMMIT listeners publish for the same cause.
+            BeforeCommitListeners.runWith(handled, origin);
         }
-    }
-
-    /** BEFORE_COMMIT listeners publish for the same cause. */
-    private void resumeBeforeCommit(Origin origin) {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public int getOrder() {
-                return HIGHEST_PRECEDENCE;
-            }
-
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                handled.set(origin);
-            }
-
-            @Override
-            public void beforeCompletion() {
-                handled.remove();
-            }
-        });
     }
 
     private Origin origin() {
