@@ -52,16 +52,20 @@ public final class HooksCommand extends PaysagaCommand {
             description = "Forward each webhook unchanged, and respond with the target's status.")
     private @Nullable URI forwardTo;
 
-    private final HttpClient http = Http.client().build();
-
     @Override
     public Integer call() throws InterruptedException {
         Duration wait = duration();
+        HttpClient http = Http.client().build();
         var ended = new CountDownLatch(1);
         WebhookReceiver receiver;
         try {
             receiver = new WebhookReceiver(
-                    new Services(system()), merchant, ENDPOINT, port, webhook -> answer(webhook, wait), this::print);
+                    new Services(system()),
+                    merchant,
+                    ENDPOINT,
+                    port,
+                    webhook -> answer(webhook, wait, http),
+                    this::print);
         } catch (UncheckedIOException | IllegalStateException e) {
             throw new StackFailure(
                     "Cannot register for webhooks: " + e.getMessage() + ". Is the embedded stack up?", e);
@@ -85,7 +89,7 @@ public final class HooksCommand extends PaysagaCommand {
         }
     }
 
-    private int answer(Received webhook, Duration wait) throws IOException, InterruptedException {
+    private int answer(Received webhook, Duration wait, HttpClient http) throws IOException, InterruptedException {
         TimeUnit.NANOSECONDS.sleep(wait.toNanos());
         if (forwardTo == null) {
             return status;
