@@ -126,6 +126,8 @@ final class ServerUpgradeIT {
         withOrders("first-failure", () -> assertUpgradeGoesBack("payment_parts"));
 
         assertThat(SERVER.sql("order", "select count(*) from order_references")).containsExactly("0");
+        assertThat(SERVER.sql("order", "select count(*) from pg_replication_slots where slot_type = 'physical'"))
+                .containsExactly("0");
         SERVER.succeed("./paysaga backup && ./paysaga restore --check");
         SERVER.sql("account", "drop table payment_parts");
     }
