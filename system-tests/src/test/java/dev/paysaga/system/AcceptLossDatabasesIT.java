@@ -11,10 +11,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** {@code accept-loss --database} with the wrong URLs. */
+/** {@code accept-loss --database} with the wrong URLs, and at the wrong moment. */
 final class AcceptLossDatabasesIT {
 
     @Test
@@ -29,15 +30,43 @@ final class AcceptLossDatabasesIT {
         }
     }
 
+    @Test
+    void it_waits_for_a_running_service_that_is_comparing() {
+        try (var server = PostgresServer.startEmbedded()) {
+            PostgresDatabase database = server.createDatabase("order");
+            var jdbc = new JdbcTemplate(database.dataSource());
+            for (String table : List.of("orders", "shelves", "transfers", "notifications", "published_events")) {
+                jdbc.execute("create table " + table + " ()");
+            }
+            jdbc.execute("""
+                    create function database_run() returns text return 'run';
+                    create table recovery_fence as select null::text as compared_for;
+                    create table recovery_progress (at timestamptz, lost_until timestamptz, accepted_until timestamptz);
+                    create table lost_events (at timestamptz)""");
+
+            // Its own connections have the service's role, so the service seems to run.
+            var code = CompletableFuture.supplyAsync(() -> Main.commandLine().execute(arguments(database, server)));
+            String waiting = "select exists (select from pg_stat_activity where state = 'idle' and query ~ 'relowner')";
+            await().until(() -> code.isDone() || Boolean.TRUE.equals(jdbc.queryForObject(waiting, Boolean.class)));
+            jdbc.update("update recovery_fence set compared_for = 'run'");
+
+            assertThat(code.join()).isZero();
+        }
+    }
+
     /** Gives this database for each service. */
-    private static String refusal(PostgresDatabase database, PostgresServer server) {
+    private static String[] arguments(PostgresDatabase database, PostgresServer server) {
         var arguments = new ArrayList<>(List.of("accept-loss", "--yes"));
         for (String service : Databases.ALL) {
             arguments.add("--database=%s=jdbc:postgresql://127.0.0.1:%d/%s?user=%s&password=%s"
                     .formatted(service, server.port(), database.name(), database.username(), database.password()));
         }
+        return arguments.toArray(String[]::new);
+    }
+
+    private static String refusal(PostgresDatabase database, PostgresServer server) {
         var errors = new StringWriter();
-        assertThat(Main.commandLine().setErr(new PrintWriter(errors, true)).execute(arguments.toArray(String[]::new)))
+        assertThat(Main.commandLine().setErr(new PrintWriter(errors, true)).execute(arguments(database, server)))
                 .isOne();
         return errors.toString();
     }

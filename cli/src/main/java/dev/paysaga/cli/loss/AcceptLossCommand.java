@@ -89,13 +89,14 @@ public final class AcceptLossCommand extends PaysagaCommand {
         }
     }
 
-    private static Map<ServiceDatabase, Loss> losses(List<ServiceDatabase> databases) throws SQLException {
+    private static Map<ServiceDatabase, Loss> losses(List<ServiceDatabase> databases)
+            throws SQLException, InterruptedException {
         var losses = new LinkedHashMap<ServiceDatabase, Loss>();
         for (ServiceDatabase database : databases) {
-            if (!database.isCompared()) {
+            if (!database.awaitCompared()) {
                 throw new StackFailure(
                         "The database of " + database.service() + " has not been compared with Kafka since it"
-                                + " started. Start its service and Kafka, and try again in a few seconds.");
+                                + " started. Start its service and Kafka, and try again.");
             }
             database.loss().ifPresent(loss -> losses.put(database, loss));
         }

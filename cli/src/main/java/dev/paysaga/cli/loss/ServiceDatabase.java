@@ -63,9 +63,10 @@ record ServiceDatabase(String service, Connection connection) {
         }
     }
 
-    boolean isCompared() throws SQLException {
+    /** A running service compares again whenever a further replica or consumer notices the loss, so this waits for it. */
+    boolean awaitCompared() throws SQLException, InterruptedException {
         return Sql.exists(connection, "select from pg_class where oid = to_regclass('recovery_progress')")
-                && Sql.exists(connection, "select from recovery_fence where compared_for = database_run()");
+                && awaitFence("compared_for");
     }
 
     /** Each role sees the sessions' roles. Only a service uses the role that owns its tables. */
@@ -138,12 +139,21 @@ record ServiceDatabase(String service, Connection connection) {
                 NOTICE.formatted(service, loss.from() == null ? "its beginning" : loss.from(), loss.until()));
     }
 
-    /** Gives a running service half a minute to open its database, so that the next command finds it ready. */
+    /** So that the next command finds the service ready. */
     void awaitOpen() throws SQLException, InterruptedException {
-        String open = "select from recovery_fence where open_for = database_run()";
-        for (int tries = 0; tries < 60 && isInUse() && !Sql.exists(connection, open); tries++) {
+        awaitFence("open_for");
+    }
+
+    /** Gives a running service half a minute to set this column. Returns whether it has. */
+    private boolean awaitFence(String column) throws SQLException, InterruptedException {
+        String isSet = "select from recovery_fence where " + column + " = database_run()";
+        for (int tries = 0; !Sql.exists(connection, isSet); tries++) {
+            if (tries == 60 || !isInUse()) {
+                return false;
+            }
             Thread.sleep(500);
         }
+        return true;
     }
 
     private static @Nullable Instant time(ResultSet row, int column) throws SQLException {
