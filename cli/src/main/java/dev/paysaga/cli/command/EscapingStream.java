@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import org.apache.commons.io.output.WriterOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints UTF-8 in which the characters that control a terminal or the direction of text are escaped as in JSON. Tabs and line ends stay.
@@ -33,6 +34,12 @@ final class EscapingStream extends PrintStream {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** In one write. Docker relays standard error separately, and could put a note between a new key and its line's end. */
+    @Override
+    public void println(@Nullable String line) {
+        print(line + System.lineSeparator());
     }
 
     @Override

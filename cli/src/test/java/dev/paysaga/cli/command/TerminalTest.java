@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +56,21 @@ class TerminalTest {
 
         assertThat(printed.toString(UTF_8).strip()).doesNotContainPattern("[\\p{Cc}\\u202A-\\u202E]");
         assertThat(json.readTree(printed.toByteArray())).isEqualTo(value);
+    }
+
+    @Test
+    void a_line_and_its_end_are_one_write() {
+        var writes = new ArrayList<String>();
+        var target = new PrintStream(OutputStream.nullOutputStream()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                writes.add(new String(bytes, offset, length, UTF_8));
+            }
+        };
+
+        new EscapingStream(target).println("psk_1");
+
+        assertThat(writes).containsExactly("psk_1" + System.lineSeparator());
     }
 
     @Test
