@@ -48,10 +48,11 @@ public final class UnknownRefunds {
     }
 
     public long count() throws SQLException {
-        return system.databases()
-                .number(
-                        "account",
-                        "select count(*) from work_orders where kind = 'REFUND_UNKNOWN' and merchant_id like '"
-                                + merchants + "'");
+        try (Connection account = system.databases().connect("account")) {
+            return Sql.number(
+                    account,
+                    "select count(*) from work_orders where kind = 'REFUND_UNKNOWN' and merchant_id like ?",
+                    merchants);
+        }
     }
 }
