@@ -91,9 +91,13 @@ public final class AcceptLossCommand extends PaysagaCommand {
 
     private static Map<ServiceDatabase, Loss> losses(List<ServiceDatabase> databases)
             throws SQLException, InterruptedException {
+        // All waiting comes first, as a service may find out more while the command waits for another.
+        for (ServiceDatabase database : databases) {
+            database.awaitCompared();
+        }
         var losses = new LinkedHashMap<ServiceDatabase, Loss>();
         for (ServiceDatabase database : databases) {
-            if (!database.awaitCompared()) {
+            if (!database.isCompared()) {
                 throw new StackFailure(
                         "The database of " + database.service() + " has not been compared with Kafka since it"
                                 + " started. Start its service and Kafka, and try again.");

@@ -63,10 +63,13 @@ record ServiceDatabase(String service, Connection connection) {
         }
     }
 
-    /** A running service compares again whenever a further replica or consumer notices the loss, so this waits for it. */
-    boolean awaitCompared() throws SQLException, InterruptedException {
-        return Sql.exists(connection, "select from pg_class where oid = to_regclass('recovery_progress')")
-                && awaitFence("compared_for");
+    boolean isCompared() throws SQLException {
+        return isFenceAtThisRun("compared_for");
+    }
+
+    /** A running service compares again whenever a further replica or consumer notices the loss. */
+    void awaitCompared() throws SQLException, InterruptedException {
+        awaitFence("compared_for");
     }
 
     /** Each role sees the sessions' roles. Only a service uses the role that owns its tables. */
@@ -74,7 +77,7 @@ record ServiceDatabase(String service, Connection connection) {
         return Sql.exists(connection, """
                 select from pg_stat_activity
                 where datname = current_database() and pid <> pg_backend_pid()
-                  and usesysid = (select relowner from pg_class where oid = 'recovery_fence'::regclass)
+                  and usesysid = (select relowner from pg_class where oid = to_regclass('recovery_fence'))
                 """);
     }
 
@@ -144,16 +147,16 @@ record ServiceDatabase(String service, Connection connection) {
         awaitFence("open_for");
     }
 
-    /** Gives a running service half a minute to set this column. Returns whether it has. */
-    private boolean awaitFence(String column) throws SQLException, InterruptedException {
-        String isSet = "select from recovery_fence where " + column + " = database_run()";
-        for (int tries = 0; !Sql.exists(connection, isSet); tries++) {
-            if (tries == 60 || !isInUse()) {
-                return false;
-            }
+    /** Gives a running service half a minute to set this column. */
+    private void awaitFence(String column) throws SQLException, InterruptedException {
+        for (int tries = 0; tries < 60 && !isFenceAtThisRun(column) && isInUse(); tries++) {
             Thread.sleep(500);
         }
-        return true;
+    }
+
+    private boolean isFenceAtThisRun(String column) throws SQLException {
+        return Sql.exists(connection, "select from pg_class where oid = to_regclass('recovery_progress')")
+                && Sql.exists(connection, "select from recovery_fence where " + column + " = database_run()");
     }
 
     private static @Nullable Instant time(ResultSet row, int column) throws SQLException {
