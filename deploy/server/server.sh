@@ -245,10 +245,17 @@ run_command() {
     cli "${arguments[@]}"
 }
 
+# query SERVICE SQL: prints nothing if it fails.
+query() { compose exec -T "$1-db" psql -U postgres -Atc "$2" "paysaga_$1" 2> /dev/null < /dev/null; }
+
+# Waits for running comparisons first: they may find such events, and a stop would interrupt them.
 has_lost_events() {
-    local name
+    local name tries=0
     for name in "${SERVICES[@]}"; do
-        [ -z "$(compose exec -T "$name-db" psql -U postgres -Atc 'select 1 from lost_events limit 1' "paysaga_$name" 2> /dev/null < /dev/null)" ] || return 0
+        while [ "$(query "$name" 'select compared_for is not distinct from database_run() from recovery_fence')" = f ] && ((tries++ < 30)); do sleep 1; done
+    done
+    for name in "${SERVICES[@]}"; do
+        [ -z "$(query "$name" 'select 1 from lost_events limit 1')" ] || return 0
     done
     return 1
 }

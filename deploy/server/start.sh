@@ -92,6 +92,15 @@ start_archive() {
     return 1
 }
 
+# A failed upgrade leaves these slots behind. Without an archive nothing advances them, and each database would keep a gigabyte of log.
+release_logs() {
+    local name
+    for name in "${SERVICES[@]}"; do
+        compose exec -T "$name-db" psql -U postgres -c "select pg_drop_replication_slot(slot_name) from pg_replication_slots
+            where slot_name = 'paysaga_archive'" > /dev/null 2>&1 < /dev/null || true
+    done
+}
+
 # Docker probes once a minute, and Compose gives up at once on a container that has recovered since.
 await_next_probes() {
     local names
@@ -163,6 +172,7 @@ start() {
     in_work_volume chown -Rf "$(owner)" /work || true
     rm -f "$state/catching-up"
     or_undo_settings start_all && open_shop || return $?
+    has_archive || release_logs
     export_local_ca
     remember_settings || return $?
     forget_previous_images

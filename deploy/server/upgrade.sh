@@ -16,15 +16,6 @@ replace_containers() {
         start_only --remove-orphans
 }
 
-# Without an archive, nothing advances its slots, and each database would keep a gigabyte of log.
-release_logs() {
-    local name
-    for name in "${SERVICES[@]}"; do
-        compose exec -T "$name-db" psql -U postgres -c "select pg_drop_replication_slot(slot_name) from pg_replication_slots
-            where slot_name = 'paysaga_archive'" > /dev/null 2>&1 < /dev/null || true
-    done
-}
-
 # It touches no data: a release runs with the migrations of a later one. The disk may be full, and the terminal gone.
 go_back() {
     local output
@@ -34,10 +25,7 @@ go_back() {
     settings=$edited
     files=$(good_release) compose stop "${SERVICES[@]}" > /dev/null 2>&1 < /dev/null || true
     [ ! -e "$upgrading" ] || reinstall_previous_release
-    if output=$(start 2>&1); then
-        has_archive || release_logs
-        return 0
-    fi
+    output=$(start 2>&1) && return 0
     say "$(tail -n 12 <<< "$output")"
     fail "The previous release has not started either. When you have repaired the cause, run: ./paysaga up"
 }

@@ -48,6 +48,7 @@ class ServerScriptTest {
                 *"config --services") echo order ;;
                 *" cli keys"*) echo the-key ;;
                 *"from lost_events"*) echo "${LOST_EVENTS:-}" ;;
+                *"from recovery_fence"*) [ "$(grep -c recovery_fence "$CALLS")" -gt "${COMPARING:-0}" ] && echo t || echo f ;;
                 *" accept-loss --yes") touch "$PAYSAGA_STATE/lost-events-1.jsonl" ;;
             esac
             """;
@@ -243,6 +244,17 @@ class ServerScriptTest {
     }
 
     @Test
+    void only_a_release_without_an_archive_starts_without_its_slots() throws Exception {
+        installed();
+        run("upgrade");
+        assertThat(run("up").calls).contains(" up ").doesNotContain("pg_drop_replication_slot");
+
+        Files.writeString(state("last-start/deploy/server/docker-compose.server.yml"), "services: {}\n");
+
+        assertThat(run("up").calls).contains("pg_drop_replication_slot");
+    }
+
+    @Test
     void volumes_are_deleted_only_after_backups_in_them_have_been_moved() throws Exception {
         installed();
         assertThat(run("down --volumes --domain a.example").calls)
@@ -426,6 +438,16 @@ class ServerScriptTest {
         assertThat(run("accept-loss --yes").calls)
                 .containsSubsequence(" stop order ", "--workdir /state cli accept-loss --yes", " up ");
         assertThat(folder.resolve("lost-events-1.jsonl")).exists();
+    }
+
+    @Test
+    void accept_loss_lets_a_comparison_finish_before_it_stops_the_services() throws Exception {
+        installed();
+        environment.put("LOST_EVENTS", "1");
+        environment.put("COMPARING", "2");
+
+        String fence = "from recovery_fence paysaga_order";
+        assertThat(run("accept-loss").calls).containsSubsequence(fence, fence, fence, " stop order ");
     }
 
     private record Result(int code, String output, String errors, String calls) {}
