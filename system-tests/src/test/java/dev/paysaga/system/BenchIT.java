@@ -57,6 +57,12 @@ class BenchIT {
     }
 
     @Test
+    void the_curve_begins_with_the_lowest_rate() {
+        assertThat(PAYSAGA.succeed("bench", "curve", "--rates=3,2", "--seconds=1"))
+                .containsPattern("memory MiB\\R +2( +[\\d.]+){4}\\R");
+    }
+
+    @Test
     void two_phase_commit_behind_the_http_front_commits_each_accepted_order_in_all_databases() {
         assertThat(PAYSAGA.succeed("bench", "yardstick", "two_phase_commit", "--warm-up=1", "--seconds=1"))
                 .containsPattern("[1-9]\\d* orders in");

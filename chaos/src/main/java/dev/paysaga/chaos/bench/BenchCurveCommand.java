@@ -8,11 +8,15 @@ import dev.paysaga.cli.processes.StackFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "curve", description = "Measures the latency from POST to PAID at several fixed rates.")
+@Command(
+        name = "curve",
+        description =
+                "Measures the latency from POST to PAID at several fixed rates, from the lowest until the p99 reaches 5 s.")
 final class BenchCurveCommand extends PaysagaCommand {
 
     @Option(
@@ -36,7 +40,7 @@ final class BenchCurveCommand extends PaysagaCommand {
         try (var arrivals = new Arrivals(system.bootstrapServers())) {
             Shop shop = Shop.open(target);
             Terminal.OUT.println("orders/s   p50 ms   p99 ms   CPU ms per order   memory MiB");
-            for (int rate : rates) {
+            for (int rate : new TreeSet<>(rates)) {
                 ProcessorTime before = ProcessorTime.now(system);
                 Measurement measurement =
                         Measurement.atRate(shop, rate, Duration.ofSeconds(seconds), arrivals, Terminal.OUT::println);
@@ -51,6 +55,10 @@ final class BenchCurveCommand extends PaysagaCommand {
                         Used.millisOf(used.total(), measurement.orders()),
                         target.memory().values().stream().reduce(0L, Long::sum) >> 20));
                 paid &= measurement.complete();
+                if (latency.getValueAtPercentile(99) * 1000 >= SustainedRun.LATENCY.toNanos()) {
+                    Terminal.OUT.println("The stack does not keep up with this rate, so no higher one is tried.");
+                    break;
+                }
             }
         }
         return paid ? 0 : 1;

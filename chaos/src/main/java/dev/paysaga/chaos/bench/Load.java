@@ -3,6 +3,7 @@ package dev.paysaga.chaos.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paysaga.cli.processes.Await;
+import dev.paysaga.cli.processes.StackFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -150,9 +152,14 @@ final class Load {
         public void close() {
             threads.close();
             if (!failures.isEmpty()) {
-                throw new IllegalStateException(
-                        "%d of %d requests failed, one of them with this".formatted(failures.size(), submitted),
-                        failures.peek());
+                RuntimeException first = failures.element();
+                throw new StackFailure(
+                        "%d of %d requests failed, the first with %s. If the stack is running, try a lower load."
+                                .formatted(
+                                        failures.size(),
+                                        submitted,
+                                        Objects.requireNonNullElse(first.getCause(), first)),
+                        first);
             }
         }
     }
