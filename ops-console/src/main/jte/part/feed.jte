@@ -13,7 +13,7 @@
 @for(var event : page.events())
 <tr>
 <td data-label="Time">@template.part.time(at = event.time())</td>
-<td data-label="Event"><a class="open" href="${frame.root()}/find?q=${event.id().toString()}">${event.type()}</a></td>
+<td data-label="Event"><a class="open" href="${frame.root()}/find?q=${event.id().toString()}">${event.type().isBlank() ? "No type" : event.type()}</a></td>
 <td data-label="From">${event.service()}</td>
 <td data-label="Topic">${event.topic()}</td>
 <td data-label="Key"><code class="key">${event.key()}</code></td>

@@ -69,7 +69,8 @@ public record ParkedEventItem(
 
     /** The type without its package. */
     public String shortType() {
-        return eventType == null ? "Unreadable record" : eventType.substring(eventType.lastIndexOf('.') + 1);
+        String name = eventType == null ? "" : eventType.substring(eventType.lastIndexOf('.') + 1);
+        return name.isBlank() ? "Unreadable record" : name;
     }
 
     /** One answer. */

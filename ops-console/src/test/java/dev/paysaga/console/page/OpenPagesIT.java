@@ -11,6 +11,7 @@ import dev.paysaga.console.fixture.StubScript;
 import dev.paysaga.console.fixture.StubServices;
 import dev.paysaga.console.fixture.StubSetup;
 import dev.paysaga.console.fixture.StubWebhooks;
+import dev.paysaga.saga.EventIds;
 import dev.paysaga.testkit.TestTokens;
 import dev.paysaga.testtools.browser.Browser;
 import java.io.IOException;
@@ -303,6 +304,18 @@ class OpenPagesIT extends LedgerServer {
 
         block(List.of());
         await("#stale p[hidden]");
+    }
+
+    @Test
+    void the_feed_names_the_link_of_an_event_without_a_type() {
+        jdbc.update("""
+                insert into published_events (event_id, topic, partition, "offset", key, type, source, at, recorded_at)
+                values (?, 'order.requests', 0, 0, 'untyped', '', '', now(), now())""", EventIds.next(System.currentTimeMillis()));
+
+        open("/feed");
+
+        assertThat(await("[aria-label=Events]").getText()).contains("No type");
+        check("feed with an event without a type");
     }
 
     @Test
