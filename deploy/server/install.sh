@@ -38,7 +38,7 @@ require_room() {
 # The demo signs every visitor in, so its signing key and its data must not become a server's.
 refuse_other_data() {
     if [ -e "$settings" ]; then
-        if [ ! -e "$state/installing" ] && has_data && has_images; then
+        if [ ! -e "$state/installing" ] && has_data && has_images && has_files; then
             fail "Paysaga is already installed for $(domain)." \
                 "To change a setting, edit $settings and run ./paysaga up. For a new release, run ./paysaga upgrade."
         fi
@@ -90,7 +90,7 @@ install_server() {
 
     prepare_state
     lock
-    # Such a server has only lost its images, and may keep its backups where they are.
+    # Such a server has only lost its images or files, and may keep its backups where they are.
     [[ ! -e $settings || -e $state/installing ]] || ! is_live || ! has_data || was_live=yes
     touch "$state/installing"
     if [ -e "$settings" ]; then install -m 600 "$settings" "$draft"; else install -m 600 "$home/deploy/server/server.env" "$draft"; fi

@@ -9,6 +9,8 @@ RELEASE_0_4_0=26f92f2c1d7e59abc78a50bacc773b9284d558ec
 
 has_started() { [ -e "$last_start/server.env" ]; }
 
+has_files() { [[ -e $last_start || -e $upgrading ]]; }
+
 # install_files FOLDER: makes it last-start/. Its Compose files then mount its own scripts.
 install_files() {
     # shellcheck disable=SC2016 # for Compose
@@ -46,12 +48,14 @@ install_release() {
 # Takes the files of 0.4.0 from git's history. Without that, the checkout's files start its images, too.
 adopt_release_0_4_0() {
     local copy=$last_start.new
-    [[ -e $edited && ! -e $last_start && ! -e $upgrading && ! -e $state/installing && ! -e $state/restoring ]] && has_images || return 0
+    [[ -e $edited && ! -e $state/installing && ! -e $state/restoring ]] && ! has_files && has_images || return 0
     if [ -e "$state/catching-up" ]; then
         # A restore has built the images from the checkout, and they have never started.
         copy_checkout "$copy" && install_files "$copy"
         return $?
     fi
+    # A later release has lost its files. With those of 0.4.0, it would run without its archive, and expose Kafka.
+    [ "$(docker image inspect --format '{{index .Config.Entrypoint 0}}' "$project/order:installed")" = java ] || return 0
     rm -rf "$copy" && mkdir "$copy"
     if git -C "$home" -c safe.directory="$home" archive $RELEASE_0_4_0 docker-compose{,.server}.yml local-stack/{server,containers} 2> /dev/null |
         tar -x -C "$copy" 2> /dev/null; then

@@ -188,6 +188,7 @@ require_installation() {
     lock
     require_docker
     has_data || fail "Docker has no data of $project. Run ./paysaga restore, or ./paysaga install to start with empty databases."
+    has_files || ! has_images || fail "$last_start is missing. Check out the release that was running, and run: ./paysaga install"
 }
 
 # Exits 1 unless every container is up.

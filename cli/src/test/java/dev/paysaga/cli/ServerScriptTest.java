@@ -39,6 +39,7 @@ class ServerScriptTest {
                 *"${INTERRUPTED:-never}"*) kill -INT "$(cat "$CALLS.pid")"; exit 130 ;;
                 "inspect "*" ${HANGS_UP:-never}") kill -HUP "$(cat "$CALLS.pid")"; echo "0 running healthy" ;;
                 "inspect "*) echo "0 running healthy" ;;
+                *Entrypoint*) echo "${ENTRYPOINT:-java}" ;;
                 "logs "*) echo "Caused by: the migration" ;;
                 *DockerRootDir*) echo "${ROOT:-/var/lib/docker}" ;;
                 info*) echo "${MEMORY:-8000000000}" ;;
@@ -381,6 +382,20 @@ class ServerScriptTest {
         assertRefused(run("up"), "./paysaga restore");
         environment.putAll(Map.of("VOLUMES", "order-db", "EMPTY", "yes"));
         assertRefused(run("up"), "./paysaga restore");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"up", "upgrade"})
+    void a_release_that_has_lost_its_files_is_installed_again_and_not_taken_for_0_4_0(String command) throws Exception {
+        installed();
+        environment.put("ENTRYPOINT", "/app/start");
+
+        Result refused = run(command);
+
+        assertRefused(refused, "last-start is missing");
+        assertThat(refused.calls).doesNotContain("--project-directory");
+        assertThat(run("install").calls).contains(" backup --compare").doesNotContain("volume rm");
+        assertThat(run(command).code).isZero();
     }
 
     @Test
