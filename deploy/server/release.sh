@@ -9,7 +9,13 @@ RELEASE_0_4_0=26f92f2c1d7e59abc78a50bacc773b9284d558ec
 
 has_started() { [ -e "$last_start/server.env" ]; }
 
-has_files() { [[ -e $last_start || -e $upgrading ]]; }
+has_files() { [[ -e $last_start/docker-compose.yml || -e $upgrading ]]; }
+
+# The checkout's files may not fit the images. Without its marker, an earlier release's install would refuse.
+require_files() {
+    has_files || ! has_images || fail "The files in $last_start are missing. Check out the release that was running, and run: ./paysaga install" \
+        "If that release is older than 0.9.0, first run: touch $state/installing"
+}
 
 # install_files FOLDER: makes it last-start/. Its Compose files then mount its own scripts.
 install_files() {
@@ -54,7 +60,7 @@ adopt_release_0_4_0() {
         copy_checkout "$copy" && install_files "$copy"
         return $?
     fi
-    # A later release has lost its files. With those of 0.4.0, it would run without its archive, and expose Kafka.
+    # Images since 0.6.0 start with a script, and have lost their files. With those of 0.4.0, they would run without the archive, and expose Kafka.
     [ "$(docker image inspect --format '{{index .Config.Entrypoint 0}}' "$project/order:installed")" = java ] || return 0
     rm -rf "$copy" && mkdir "$copy"
     if git -C "$home" -c safe.directory="$home" archive $RELEASE_0_4_0 docker-compose{,.server}.yml local-stack/{server,containers} 2> /dev/null |

@@ -84,6 +84,7 @@ restore() {
         prepare_state
         # With data, only install may replace missing images.
         has_images || has_data || { lock && build_release; } || exit
+        has_files || ! has_data || require_files
         if [[ " $* " =~ \ (-h|--help)\  ]]; then cli restore --help; else open_backup "$@"; fi
         return $?
     fi

@@ -181,14 +181,15 @@ lock() {
     flock --nonblock 9 || fail "Another command is starting or stopping Paysaga. Wait until it has ended."
 }
 
+# require_installation [unfinished]
 require_installation() {
     refuse_while_restoring
     [ -e "$edited" ] || fail "There is no server installation in $state. Create one with: ./paysaga install"
-    [ ! -e "$state/installing" ] || fail "The installation has not finished. Run ./paysaga install again."
+    [[ ! -e $state/installing || ${1:-} = unfinished ]] || fail "The installation has not finished. Run ./paysaga install again."
     lock
     require_docker
     has_data || fail "Docker has no data of $project. Run ./paysaga restore, or ./paysaga install to start with empty databases."
-    has_files || ! has_images || fail "$last_start is missing. Check out the release that was running, and run: ./paysaga install"
+    require_files
 }
 
 # Exits 1 unless every container is up.
@@ -264,7 +265,8 @@ has_lost_events() {
 # Lost events must leave Kafka while no service runs. The owner may not be able to write their file to the current folder.
 accept_loss() {
     local file stopped='' code=0
-    require_installation
+    # A repeated installation cannot finish until the loss is accepted.
+    require_installation unfinished
     if [[ ! " $* " =~ \ (-h|--help)\  ]] && has_lost_events; then
         stopped=yes
         say "Stopping the services meanwhile. If this command is interrupted, run: ./paysaga up"
@@ -307,7 +309,7 @@ main() {
         doctor) doctor "$@" ;;
         accept-loss) accept_loss "$@" ;;
         backup)
-            [[ " $* " =~ \ (-h|--help)\  ]] || refuse_while_restoring
+            [[ " $* " =~ \ (-h|--help)\  ]] || { refuse_while_restoring && require_files; }
             archive_cli backup "$@"
             ;;
         demo | traffic | bench | publish | sandbox) fail "$command does not run on a server: it would put test data among real payments." ;;

@@ -385,14 +385,18 @@ class ServerScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"up", "upgrade"})
-    void a_release_that_has_lost_its_files_is_installed_again_and_not_taken_for_0_4_0(String command) throws Exception {
+    @CsvSource({"up, false", "up, true", "upgrade, false", "backup, false", "restore --check, false"})
+    void a_release_that_has_lost_its_files_is_installed_again_and_not_taken_for_0_4_0(
+            String command, boolean folderIsLeft) throws Exception {
         installed();
+        if (folderIsLeft) {
+            Files.createDirectory(state("last-start"));
+        }
         environment.put("ENTRYPOINT", "/app/start");
 
         Result refused = run(command);
 
-        assertRefused(refused, "last-start is missing");
+        assertRefused(refused, "last-start are missing");
         assertThat(refused.calls).doesNotContain("--project-directory");
         assertThat(run("install").calls).contains(" backup --compare").doesNotContain("volume rm");
         assertThat(run(command).code).isZero();
@@ -463,6 +467,17 @@ class ServerScriptTest {
 
         String fence = "from recovery_fence paysaga_order";
         assertThat(run("accept-loss").calls).containsSubsequence(fence, fence, fence, " stop order ");
+    }
+
+    @Test
+    void accept_loss_works_when_a_repeated_installation_has_found_the_loss() throws Exception {
+        installed();
+        environment.putAll(Map.of("ENTRYPOINT", "/app/start", "FAILS", "backup --compare"));
+        assertRefused(run("install"), "repeat this command");
+        environment.remove("FAILS");
+
+        assertThat(run("accept-loss --yes").calls).contains(" cli accept-loss --yes");
+        assertThat(run("install").code).isZero();
     }
 
     private record Result(int code, String output, String errors, String calls) {}
