@@ -204,6 +204,38 @@ class FailedRefundsTest {
         assertThatCode(replay::mustHold).doesNotThrowAnyException();
     }
 
+    @Test
+    void a_refunded_order_learns_of_a_pending_refund_before_the_failure_that_made_room_for_it() {
+        var replay = Replay.of(PAID.refunds(3)
+                .and(PROMPT, ALL_RETURNED, RELEASED_SHOP, OPERATOR, PENDING_IN_DASHBOARD, FAILING_REFUNDS)
+                .choreography());
+
+        replay.play("""
+                client places the order
+                worker takes a turn
+                provider responds
+                payer pays
+                worker takes a turn
+                worker takes a turn
+                provider responds
+                worker takes a turn
+                operator refunds:a=1/1
+                worker takes a turn
+                shop refunds:b=2/2
+                provider responds
+                worker takes a turn
+                provider responds
+                worker takes a turn
+                the newest refund fails late
+                dashboard begins a refund of:b=2/2
+                worker takes a turn
+                the pending refund succeeds
+                worker takes a turn
+                """);
+
+        assertThatCode(replay::mustHold).doesNotThrowAnyException();
+    }
+
     static Stream<PaymentWorld> largeWorlds() {
         PaymentWorld staff =
                 PAID.refunds(5).and(OPERATOR, CONSOLE, DASHBOARD_REFUND, PENDING_IN_DASHBOARD, FAILING_REFUNDS);

@@ -63,8 +63,9 @@ public enum OrderStatus implements Coded {
             Set.of(PARTIALLY_REFUNDED, REFUNDED),
             PARTIALLY_REFUNDED,
             Set.of(PAID, REFUNDED),
+            // A pending outside refund is reported before the failure that has made room for it, if one inquiry finds both.
             REFUNDED,
-            Set.of(PAID, PARTIALLY_REFUNDED));
+            Set.of(PAID, PARTIALLY_REFUNDED, REFUNDING));
 
     private static final Set<OrderStatus> UNDECIDED = all(OrderStatus::isUndecided);
     private static final Set<OrderStatus> WAITING = all(OrderStatus::isWaiting);

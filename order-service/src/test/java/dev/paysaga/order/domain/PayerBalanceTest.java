@@ -27,6 +27,7 @@ class PayerBalanceTest {
             paid, promised 300, paidElsewhere 300, promised 300                      | PAID               | 1000  | 300      | 0
             paid, dispute lost 1000 1                                                | PAID               | 1000  | 1000     | -1000
             paid, refund R 500, RefundReported R 300                                 | PARTIALLY_REFUNDED | 1000  | 300      | 0
+            paid, RefundReported R 1000, PaymentBalanceChanged ~a 300                | REFUNDING          | 1000  | 1000     | 0
             canceled, taken 1000                                                     | CANCELED           | 1000  | 0        | 1000
             """)
     void shows(String steps, OrderStatus status, long taken, long returned, long owed) {
