@@ -63,7 +63,7 @@ public enum OrderStatus implements Coded {
             Set.of(PARTIALLY_REFUNDED, REFUNDED),
             PARTIALLY_REFUNDED,
             Set.of(PAID, REFUNDED),
-            // A pending outside refund is reported before the failure that has made room for it, if one inquiry finds both.
+            // A pending outside refund can be reported before the failure that has made room for it.
             REFUNDED,
             Set.of(PAID, PARTIALLY_REFUNDED, REFUNDING));
 

@@ -110,7 +110,7 @@ final class CardRefunds {
         }
     }
 
-    /** Failures come first. The order then never counts more than was captured, and a new refund may be their retry. */
+    /** Failures come first. The completed refunds then never exceed the capture, and a new refund may be their retry. */
     static void apply(Snapshot snapshot, CardChange change) {
         for (Snapshot.Refund shown : snapshot.refunds()) {
             if (shown.status() == Snapshot.RefundStatus.FAILED) {
