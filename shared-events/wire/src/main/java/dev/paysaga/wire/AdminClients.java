@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,13 @@ import org.jspecify.annotations.Nullable;
  * rebootstraps in a loop and logs each attempt. These clients do not rebootstrap, so {@link #close} a shared one after a failure.
  */
 public final class AdminClients implements AutoCloseable {
+
+    static {
+        // These load hundreds of classes. Otherwise the first request does that, within its time limit and while all
+        // other threads of a service start, and on a busy machine it times out although the broker is up.
+        ApiKeys.clientApis();
+        Errors.forCode((short) 0);
+    }
 
     private final Map<String, Object> settings;
     private @Nullable Admin shared;

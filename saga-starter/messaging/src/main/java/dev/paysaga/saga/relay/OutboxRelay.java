@@ -104,7 +104,8 @@ public final class OutboxRelay implements SmartLifecycle {
         this.topics = topics;
         this.resends = resends;
         this.traces = traces;
-        this.streamTimeout = properties.streamTimeout();
+        // The first stream also loads Debezium's classes, while the rest of the service starts.
+        this.streamTimeout = properties.streamTimeout().multipliedBy(2);
     }
 
     /** What this replica does at present. */

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param password Password of saga.relay.username.
  * @param slotName Name of the replication slot. If another database of the server has it, this database's oid is appended.
  * @param streamTimeout How long the replication connection may deliver nothing before it is replaced. Doubles with each
- *     consecutive time-out.
+ *     consecutive time-out, and for the first connection after a start.
  * @param url Direct JDBC URL of the database, for the relay and migrations. Set it only if spring.datasource.url points to a
  *     pooler such as PgBouncer.
  */
