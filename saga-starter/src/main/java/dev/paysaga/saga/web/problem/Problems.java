@@ -10,6 +10,7 @@ import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -151,11 +152,13 @@ final class Problems {
     }
 
     private static Problem unavailable(Exception outage, HttpServletRequest request) {
+        // The pool's exception counts its connections, which tells a full pool from a database that is down.
+        Exception reason = Objects.requireNonNullElse(cause(outage, SQLTransientConnectionException.class), outage);
         log.warn(
                 "{} {} got 503, as a server it needs is unavailable: {}",
                 request.getMethod(),
                 request.getRequestURI(),
-                outage.toString());
+                reason.toString());
         return unavailable();
     }
 

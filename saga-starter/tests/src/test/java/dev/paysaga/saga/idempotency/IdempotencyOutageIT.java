@@ -17,6 +17,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** While the database is unavailable, requests get 503 and never 500. Afterwards the same requests succeed. */
 final class IdempotencyOutageIT {
@@ -91,13 +94,15 @@ final class IdempotencyOutageIT {
     }
 
     @Test
-    void while_the_database_is_down_requests_get_503_and_succeed_afterwards() throws Exception {
+    @ExtendWith(OutputCaptureExtension.class)
+    void while_the_database_is_down_requests_get_503_and_succeed_afterwards(CapturedOutput log) throws Exception {
         assertThat(till.send(booking("1", "{\"amount\":5}")).statusCode()).isEqualTo(202);
 
         server.kill();
         for (int i = 0; i < 5; i++) {
             comeBack(till.send(booking("1", "{\"amount\":5}")));
         }
+        assertThat(log.getAll()).containsPattern("got 503.*total=0, active=0");
         server.restart();
 
         HttpResponse<String> answer = Awaitility.await()
