@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Properties;
 import javax.sql.DataSource;
@@ -55,7 +56,16 @@ public final class LaneDataSourceAutoConfiguration {
     }
 
     @Bean
-    PoolRoutingDataSource dataSource(SagaProperties saga, JdbcConnectionDetails details, Environment environment) {
+    StartGrace sagaStartGrace(Environment environment) {
+        boolean ownTimeout = Binder.get(environment)
+                .bind("spring.datasource.hikari.connection-timeout", String.class)
+                .isBound();
+        return new StartGrace(InstantSource.system(), !ownTimeout);
+    }
+
+    @Bean
+    PoolRoutingDataSource dataSource(
+            SagaProperties saga, JdbcConnectionDetails details, Environment environment, StartGrace grace) {
         HikariDataSource compensation = pool(details, environment);
         compensation.setMaximumPoolSize(saga.consumer().compensationPool());
         compensation.setMinimumIdle(1);
@@ -64,7 +74,7 @@ public final class LaneDataSourceAutoConfiguration {
         if (main.getPoolName() == null) {
             main.setPoolName(saga.serviceName());
         }
-        return new PoolRoutingDataSource(main, compensation);
+        return new PoolRoutingDataSource(main, compensation, grace);
     }
 
     private static HikariDataSource pool(JdbcConnectionDetails details, Environment environment) {
