@@ -13,11 +13,13 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DuplicateKeyException;
 
 /** The API as a whole: its document, invalid requests, and the unique indexes behind it. */
+@Tag("system")
 class AccountApiContractIT extends AccountTestBase {
 
     private static final String ACCOUNTS = "/v1/accounts";

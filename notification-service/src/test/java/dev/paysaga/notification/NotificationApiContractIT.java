@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** The service answers as its OpenAPI document says, also to malformed requests. */
+@Tag("system")
 class NotificationApiContractIT extends NotificationTestBase {
 
     @LocalServerPort
