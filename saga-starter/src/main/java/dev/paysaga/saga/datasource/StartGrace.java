@@ -42,7 +42,7 @@ final class StartGrace implements ApplicationListener<ContextRefreshedEvent> {
                 return pool.getConnection();
             } catch (SQLTransientConnectionException timeout) {
                 Instant now = clock.instant();
-                // Hikari gives a cause if the database has failed to answer.
+                // Hikari gives a cause once an attempt to connect has failed. Until then, a silent database looks busy.
                 if (timeout.getCause() != null || !now.isBefore(end) || !now.isBefore(began.plus(LENGTH))) {
                     throw timeout;
                 }
